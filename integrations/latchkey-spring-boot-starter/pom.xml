@@ -25,6 +25,11 @@
     <spring-cloud.version>4.3.0</spring-cloud.version>
     <!-- that of Spring Boot 3 -->
     <hikari.version>6.3.3</hikari.version>
+    <!-- Spring and Reactor as in Spring Boot 3; Kotlin is used only by tests -->
+    <spring-6.version>6.2.19</spring-6.version>
+    <reactor-3.version>3.7.19</reactor-3.version>
+    <kotlin.version>2.3.0</kotlin.version>
+    <kotlin-coroutines.version>1.10.2</kotlin-coroutines.version>
     <jasypt.version>3.0.5</jasypt.version>
     <!-- none, as applications have none -->
     <test.jvm.args/>
@@ -71,6 +76,20 @@
       <groupId>org.springframework.integration</groupId>
       <artifactId>spring-integration-core</artifactId>
       <version>${spring-integration-6.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <!-- optional: @Locked holds a lock until the surrounding transaction completes -->
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-tx</artifactId>
+      <version>${spring-6.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <!-- optional: @Locked on methods that return Mono or Flux, and on Kotlin suspending functions -->
+      <groupId>io.projectreactor</groupId>
+      <artifactId>reactor-core</artifactId>
+      <version>${reactor-3.version}</version>
       <scope>provided</scope>
     </dependency>
     <dependency>
@@ -155,6 +174,8 @@
             <configuration>
               <excludes>
                 <exclude>**/DataSourceTest.java</exclude>
+                <exclude>**/LockedTransactionTest.java</exclude>
+                <exclude>**/LockedKotlinTest.java</exclude>
               </excludes>
               <classpathDependencyExcludes>
                 <exclude>org.springframework.boot:spring-boot-health</exclude>
@@ -183,6 +204,120 @@
                   <groupId>com.h2database</groupId>
                   <artifactId>h2</artifactId>
                   <version>${h2.version}</version>
+                </additionalClasspathDependency>
+              </additionalClasspathDependencies>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- @Locked with a database and with Kotlin, which the other tests must not find on the class path -->
+            <id>locks</id>
+            <goals>
+              <goal>test</goal>
+            </goals>
+            <configuration>
+              <includes>
+                <include>**/LockedTransactionTest.java</include>
+                <include>**/LockedKotlinTest.java</include>
+              </includes>
+              <classpathDependencyExcludes>
+                <exclude>org.springframework.boot:spring-boot-health</exclude>
+              </classpathDependencyExcludes>
+              <additionalClasspathDependencies>
+                <additionalClasspathDependency>
+                  <groupId>org.springframework.boot</groupId>
+                  <artifactId>spring-boot-starter-jdbc</artifactId>
+                  <version>${spring-boot-3.version}</version>
+                </additionalClasspathDependency>
+                <additionalClasspathDependency>
+                  <groupId>com.h2database</groupId>
+                  <artifactId>h2</artifactId>
+                  <version>${h2.version}</version>
+                </additionalClasspathDependency>
+                <additionalClasspathDependency>
+                  <groupId>org.jetbrains.kotlin</groupId>
+                  <artifactId>kotlin-stdlib</artifactId>
+                  <version>${kotlin.version}</version>
+                </additionalClasspathDependency>
+                <additionalClasspathDependency>
+                  <groupId>org.jetbrains.kotlin</groupId>
+                  <artifactId>kotlin-reflect</artifactId>
+                  <version>${kotlin.version}</version>
+                </additionalClasspathDependency>
+                <additionalClasspathDependency>
+                  <groupId>org.jetbrains.kotlinx</groupId>
+                  <artifactId>kotlinx-coroutines-reactor</artifactId>
+                  <version>${kotlin-coroutines.version}</version>
+                </additionalClasspathDependency>
+                <additionalClasspathDependency>
+                  <groupId>org.jetbrains.kotlin</groupId>
+                  <artifactId>kotlin-compiler-embeddable</artifactId>
+                  <version>${kotlin.version}</version>
+                </additionalClasspathDependency>
+              </additionalClasspathDependencies>
+            </configuration>
+          </execution>
+          <execution>
+            <id>locks-spring-boot-4</id>
+            <goals>
+              <goal>test</goal>
+            </goals>
+            <configuration>
+              <includes>
+                <include>**/Locked*Test.java</include>
+                <include>**/CandidateTest.java</include>
+              </includes>
+              <reportNameSuffix>spring-boot-4</reportNameSuffix>
+              <classpathDependencyExcludes>
+                <exclude>org.springframework.boot:*</exclude>
+                <exclude>org.springframework:*</exclude>
+                <exclude>org.springframework.integration:*</exclude>
+                <exclude>org.springframework.cloud:*</exclude>
+                <exclude>io.projectreactor:*</exclude>
+                <exclude>io.micrometer:*</exclude>
+                <exclude>org.apache.logging.log4j:*</exclude>
+                <exclude>org.yaml:snakeyaml</exclude>
+                <exclude>com.zaxxer:HikariCP</exclude>
+              </classpathDependencyExcludes>
+              <additionalClasspathDependencies>
+                <additionalClasspathDependency>
+                  <groupId>org.springframework.boot</groupId>
+                  <artifactId>spring-boot-starter-actuator</artifactId>
+                  <version>${spring-boot-4.version}</version>
+                </additionalClasspathDependency>
+                <additionalClasspathDependency>
+                  <groupId>org.springframework.integration</groupId>
+                  <artifactId>spring-integration-core</artifactId>
+                  <version>${spring-integration-7.version}</version>
+                </additionalClasspathDependency>
+                <additionalClasspathDependency>
+                  <groupId>org.springframework.boot</groupId>
+                  <artifactId>spring-boot-starter-jdbc</artifactId>
+                  <version>${spring-boot-4.version}</version>
+                </additionalClasspathDependency>
+                <additionalClasspathDependency>
+                  <groupId>com.h2database</groupId>
+                  <artifactId>h2</artifactId>
+                  <version>${h2.version}</version>
+                </additionalClasspathDependency>
+                <additionalClasspathDependency>
+                  <groupId>org.jetbrains.kotlin</groupId>
+                  <artifactId>kotlin-stdlib</artifactId>
+                  <version>${kotlin.version}</version>
+                </additionalClasspathDependency>
+                <additionalClasspathDependency>
+                  <groupId>org.jetbrains.kotlin</groupId>
+                  <artifactId>kotlin-reflect</artifactId>
+                  <version>${kotlin.version}</version>
+                </additionalClasspathDependency>
+                <additionalClasspathDependency>
+                  <groupId>org.jetbrains.kotlinx</groupId>
+                  <artifactId>kotlinx-coroutines-reactor</artifactId>
+                  <version>${kotlin-coroutines.version}</version>
+                </additionalClasspathDependency>
+                <additionalClasspathDependency>
+                  <groupId>org.jetbrains.kotlin</groupId>
+                  <artifactId>kotlin-compiler-embeddable</artifactId>
+                  <version>${kotlin.version}</version>
                 </additionalClasspathDependency>
               </additionalClasspathDependencies>
             </configuration>

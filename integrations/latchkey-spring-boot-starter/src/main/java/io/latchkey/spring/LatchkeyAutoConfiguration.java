@@ -3,26 +3,19 @@ package io.latchkey.spring;
 import io.latchkey.client.ClientOptions;
 import io.latchkey.client.ConfigClient;
 import io.latchkey.client.LockClient;
-import java.io.Serial;
 import java.util.Deque;
 import java.util.concurrent.ConcurrentLinkedDeque;
-import java.util.function.Supplier;
-import org.springframework.aop.framework.autoproxy.AbstractBeanFactoryAwareAdvisingPostProcessor;
-import org.springframework.aop.support.DefaultPointcutAdvisor;
-import org.springframework.aop.support.annotation.AnnotationMatchingPointcut;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
-import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
-import org.springframework.context.annotation.Role;
 import org.springframework.core.env.Environment;
 
 /**
@@ -31,6 +24,7 @@ import org.springframework.core.env.Environment;
  */
 @AutoConfiguration
 @EnableConfigurationProperties(LatchkeyProperties.class)
+@Import(LockBeansConfiguration.class)
 public class LatchkeyAutoConfiguration {
 
     @Bean
@@ -82,57 +76,11 @@ public class LatchkeyAutoConfiguration {
     }
 
     @Bean
-    @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
-    static LockClients latchkeyLockClients(
-            ObjectProvider<LazyClient<LockClient>> ours, ObjectProvider<LockClient> theirs) {
-        return new LockClients(ours, theirs);
-    }
-
-    @Bean
     ConfigFollower latchkeyConfigFollower(
             ConfigurableApplicationContext context,
             LazyClient<ConfigClient> connection,
             ObjectProvider<ConfigFollower.ViewListener> listeners) {
         return new ConfigFollower(context, connection, view -> listeners.forEach(listener -> listener.onOpened(view)));
-    }
-
-    @Bean
-    Candidate latchkeyCandidate(LatchkeyProperties properties, LockClients clients, ApplicationEventPublisher events) {
-        return new Candidate(properties.elections(), clients, events);
-    }
-
-    @Bean
-    @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
-    static CurrentLock latchkeyCurrentLock() {
-        return new CurrentLock();
-    }
-
-    @Bean
-    @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
-    static LockedPostProcessor latchkeyLockedPostProcessor(
-            LockClients clients, CurrentLock current, Environment environment) {
-        return new LockedPostProcessor(
-                clients::client,
-                current,
-                environment.getProperty("spring.aop.proxy-target-class", Boolean.class, true));
-    }
-
-    /**
-     * Puts {@link LockedInterceptor} around beans that have methods with {@link Locked}. It goes outside of
-     * transactions, so that these end while the lock is held. It goes inside of {@code @Async}, so that the thread that
-     * works also holds the lock.
-     */
-    private static final class LockedPostProcessor extends AbstractBeanFactoryAwareAdvisingPostProcessor {
-        @Serial
-        private static final long serialVersionUID = 1L;
-
-        LockedPostProcessor(Supplier<LockClient> client, CurrentLock current, boolean proxyTargetClass) {
-            this.advisor = new DefaultPointcutAdvisor(
-                    new AnnotationMatchingPointcut(null, Locked.class, true), new LockedInterceptor(client, current));
-            setProxyTargetClass(proxyTargetClass);
-            setBeforeExistingAdvisors(true);
-            setOrder(LOWEST_PRECEDENCE - 1); // the processor of @Async has the lowest precedence
-        }
     }
 
     /**
