@@ -1476,7 +1476,7 @@ paths:
         - $ref: "#/components/parameters/Lock"
       requestBody: {$ref: "#/components/requestBodies/Release"}
       responses:
-        "200": &released
+        "200": &lockReleased
           description: The lease does not hold the lock any more
           content:
             application/json:
@@ -1514,7 +1514,7 @@ paths:
         - $ref: "#/components/parameters/LockInQuery"
       requestBody: {$ref: "#/components/requestBodies/Release"}
       responses:
-        "200": *released
+        "200": *lockReleased
         "409": {$ref: "#/components/responses/WrongToken"}
         "410": {$ref: "#/components/responses/LeaseGone"}
         "503": {$ref: "#/components/responses/Unavailable"}
@@ -1546,7 +1546,7 @@ paths:
         - $ref: "#/components/parameters/Election"
       requestBody: {$ref: "#/components/requestBodies/Release"}
       responses:
-        "200": *released
+        "200": *lockReleased
         "409": {$ref: "#/components/responses/WrongToken"}
         "410": {$ref: "#/components/responses/LeaseGone"}
         "503": {$ref: "#/components/responses/Unavailable"}
@@ -1576,7 +1576,7 @@ paths:
         - $ref: "#/components/parameters/ElectionInQuery"
       requestBody: {$ref: "#/components/requestBodies/Release"}
       responses:
-        "200": *released
+        "200": *lockReleased
         "409": {$ref: "#/components/responses/WrongToken"}
         "410": {$ref: "#/components/responses/LeaseGone"}
         "503": {$ref: "#/components/responses/Unavailable"}

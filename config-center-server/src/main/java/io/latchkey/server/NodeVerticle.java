@@ -27,6 +27,7 @@ import io.latchkey.server.ops.ClusterView;
 import io.latchkey.server.ops.DataRoom;
 import io.latchkey.server.ops.Editors;
 import io.latchkey.server.ops.EventExchange;
+import io.latchkey.server.ops.MemberLimitsFile;
 import io.latchkey.server.ops.PresenceExchange;
 import io.latchkey.server.ops.PresenceExchange.Kind;
 import io.latchkey.server.ops.Presences;
@@ -57,6 +58,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -161,6 +163,10 @@ public final class NodeVerticle extends VerticleBase {
         String why = run.past().lastDivergence();
         if (run.fromPeers() && why != null) {
             storage.setAside(why);
+        }
+        if (config.peers() != null && Files.isDirectory(config.dataDir())) {
+            MemberLimitsFile.attach(
+                    config.dataDir(), room, save -> vertx.executeBlocking(Executors.callable(save), false));
         }
         return storage;
     }

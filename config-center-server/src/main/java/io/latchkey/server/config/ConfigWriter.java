@@ -104,10 +104,10 @@ public record ConfigWriter(LoopView view) {
             return "the change is longer than a transaction may be: make it in several steps";
         }
         return error == ErrorCode.QUOTA_EXCEEDED
-                ? "there is no room for the change: it would exceed a limit of the namespace (without one, half of what "
-                        + "the servers' heaps can hold), a quota below /zookeeper/quota, or what the heaps can hold, as "
-                        + "'latchkey status' tells. Raise that (by 'latchkey namespace NS --bytes N', or -Xmx in "
-                        + "jvm.options), delete data, or keep fewer versions of keys"
+                ? "there is no room for the change: it would exceed the limit of the namespace (by default half of the data"
+                        + " limit, including history and drafts), a quota under /zookeeper/quota, or the data limit of the"
+                        + " cluster. Run 'latchkey memory' to see what uses the memory and 'latchkey memory free' to purge"
+                        + " history, or raise the limit ('latchkey namespace NS --bytes N', or -Xmx in jvm.options)"
                 : "the change was refused with " + error;
     }
 

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param revisions how many revisions of each key are kept, 0 for the server's default
  * @param revisionDays for how many days a revision is kept after the next one came, 0 for ever
  * @param nodes how many keys and folders there may be, 0 for any number
- * @param bytes how many bytes all values may have together, 0 for half of what the servers can hold, history included
+ * @param bytes the maximum length of all stored values, see {@link NamespaceRoom}; 0 for the default limit
  * @param auditReads whether the audit trail tells who reads values
  */
 public record NamespaceSettings(

@@ -52,7 +52,7 @@ public final class ClusterStatus implements PeerStatus {
 
     @Override
     public byte[] own() {
-        return ServerStatus.of(status.get(), wallMs.getAsLong(), room.budget().data())
+        return ServerStatus.of(status.get(), wallMs.getAsLong(), room.budget().data(), room.known())
                 .encode();
     }
 
@@ -62,6 +62,11 @@ public final class ClusterStatus implements PeerStatus {
         if (decoded != null) {
             heard.put(peer, decoded);
             room.heard(peer, decoded.dataBytesMax());
+            Map<Integer, Long> reported = new TreeMap<>(decoded.memberLimits());
+            if (!reported.isEmpty()) {
+                reported.remove(this.status.get().state().serverId());
+                room.recall(reported);
+            }
             if (decoded.clockMs() != 0) {
                 clocks.compare(peer, decoded.clockMs() - wallMs.getAsLong());
             }
@@ -71,7 +76,7 @@ public final class ClusterStatus implements PeerStatus {
     @Override
     public void lost(int peer) {
         heard.remove(peer);
-        room.lost(peer);
+
         clocks.forget(peer);
     }
 

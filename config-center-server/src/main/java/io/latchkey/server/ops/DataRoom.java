@@ -4,22 +4,27 @@ import io.latchkey.server.loop.MemoryBudget;
 import io.latchkey.zab.core.QuorumConfig;
 import io.latchkey.zab.tree.DataTree;
 import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How much data the ensemble can hold: each server has all of it, so the smallest heap of a member counts. Any thread.
+ * The data limit of the cluster. Every server holds all data, so the member with the smallest heap sets the limit, also
+ * while that member is down. Thread-safe.
  */
 public final class DataRoom {
-    /** More is told while there is time to do something. */
-    private static final int TOLD_PERCENT = 70;
-
+    private static final int WARNING_PERCENT = 70;
     private static final long MB = 1_000_000;
 
     private final MemoryBudget budget;
+
+    /** The last known data limit of each other server. */
     private final Map<Integer, Long> others = new ConcurrentHashMap<>();
 
-    /** @param budget of this server */
+    private volatile Runnable onChange = () -> {};
+
+    /** @param budget the budget of this server */
     public DataRoom(MemoryBudget budget) {
         this.budget = budget;
     }
@@ -28,24 +33,38 @@ public final class DataRoom {
         return budget;
     }
 
-    /** @param bytes 0 from a release that does not tell it */
+    /** Records the limit that a server reports for itself; 0 if its release does not report one. */
     void heard(int server, long bytes) {
-        if (bytes > 0) {
-            others.put(server, bytes);
+        if (bytes > 0 && !Objects.equals(others.put(server, bytes), bytes)) {
+            onChange.run();
         }
     }
 
-    void lost(int server) {
-        others.remove(server);
+    /** Records limits from a secondary source. They apply only to servers whose limit is not known yet. */
+    void recall(Map<Integer, Long> limits) {
+        limits.forEach((server, bytes) -> {
+            if (bytes > 0 && others.putIfAbsent(server, bytes) == null) {
+                onChange.run();
+            }
+        });
     }
 
-    /** What all of these members that are connected have room for. */
+    /** The last known limits of the other servers, by server ID. */
+    Map<Integer, Long> known() {
+        return new TreeMap<>(others);
+    }
+
+    void onChange(Runnable listener) {
+        onChange = listener;
+    }
+
+    /** The data limit in bytes: the lowest limit of this server and the given members. */
     public long bytesMax(QuorumConfig members) {
         Integer smallest = smallest(members);
         return smallest == null ? budget.data() : others.getOrDefault(smallest, budget.data());
     }
 
-    /** The member with the least room; null if none has less than this server. */
+    /** The member with the lowest limit, or null if no member has a lower limit than this server. */
     private @Nullable Integer smallest(QuorumConfig members) {
         Integer smallest = null;
         long least = budget.data();
@@ -58,7 +77,7 @@ public final class DataRoom {
         return smallest;
     }
 
-    /** Whether data are refused, but for a few bytes. */
+    /** Whether the data is within one percent of the limit. */
     public boolean isFull(DataTree tree, QuorumConfig members) {
         return isFull(tree.memoryBytes(), bytesMax(members));
     }
@@ -67,21 +86,20 @@ public final class DataRoom {
         return bytes >= max - max / 100;
     }
 
-    /** What a person should do about it; null if there is enough. */
+    /** A warning for the operator, or null if the data is well below the limit. */
     public @Nullable String attention(DataTree tree, QuorumConfig members) {
         long bytes = tree.memoryBytes();
         long max = bytesMax(members);
-        if (bytes < max / 100 * TOLD_PERCENT) {
+        if (bytes < max / 100 * WARNING_PERCENT) {
             return null;
         }
         Integer smallest = smallest(members);
         return "data take " + bytes * 100 / max + " percent of what "
                 + (smallest == null ? "this heap" : "the heap of server " + smallest + ", the smallest,")
-                + " can hold, "
-                + bytes / MB + " of " + max / MB + " MB: "
+                + " can hold, " + bytes / MB + " of " + max / MB + " MB: "
                 + (isFull(bytes, max)
-                        ? "writes that add data are refused; reads, locks and deletions go on. "
+                        ? "writes that add data are refused; reads, locks and deletions continue. "
                         : "at 100 percent, writes that add data are refused. ")
-                + "Give the servers more heap (-Xmx in jvm.options), delete data, or keep fewer versions of keys";
+                + "Run 'latchkey memory' to see what uses the memory and to free it, or increase the heap (-Xmx in jvm.options)";
     }
 }

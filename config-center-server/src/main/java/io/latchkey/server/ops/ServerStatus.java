@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param diskHangs whether a write to its journal does not end
  * @param behind on the leader, the servers that are behind; null from others, and from a release that does not tell it
  * @param dataBytesMax how much data its heap has room for; 0 from a release that does not tell it
+ * @param memberLimits the {@code dataBytesMax} of other servers as last known to it; empty from earlier releases
  */
 public record ServerStatus(
         Role role,
@@ -35,8 +36,12 @@ public record ServerStatus(
         long clockMs,
         boolean diskHangs,
         @Nullable Map<Integer, Lag> behind,
-        long dataBytesMax) {
-    static ServerStatus of(EngineStatus status, long clockMs, long dataBytesMax) {
+        long dataBytesMax,
+        Map<Integer, Long> memberLimits) {
+    /** Keeps a status within the size of a peer message. */
+    private static final int MEMBER_LIMITS_MAX = 20;
+
+    static ServerStatus of(EngineStatus status, long clockMs, long dataBytesMax, Map<Integer, Long> memberLimits) {
         return new ServerStatus(
                 status.state().role(),
                 status.state().serving(),
@@ -48,7 +53,8 @@ public record ServerStatus(
                 clockMs,
                 status.disk().hangs(),
                 status.state().leading() ? Lag.of(status) : null,
-                dataBytesMax);
+                dataBytesMax,
+                memberLimits);
     }
 
     byte[] encode() {
@@ -63,6 +69,12 @@ public record ServerStatus(
                 .put("clockMs", clockMs)
                 .put("diskHangs", diskHangs)
                 .put("dataBytesMax", dataBytesMax);
+        JsonObject limits = new JsonObject();
+        memberLimits.entrySet().stream()
+                .sorted(Map.Entry.comparingByValue())
+                .limit(MEMBER_LIMITS_MAX)
+                .forEach(each -> limits.put(each.getKey().toString(), each.getValue()));
+        json.put("memberLimits", limits);
         if (behind != null) {
             JsonObject lags = new JsonObject();
             behind.forEach((id, lag) -> lags.put(
@@ -85,6 +97,12 @@ public record ServerStatus(
         return lags;
     }
 
+    private static Map<Integer, Long> memberLimits(JsonObject json) {
+        Map<Integer, Long> limits = new TreeMap<>();
+        json.fieldNames().forEach(id -> limits.put(Integer.valueOf(id), json.getLong(id, 0L)));
+        return limits;
+    }
+
     /** Null if these bytes are no status. */
     static @Nullable ServerStatus decode(byte[] bytes) {
         try {
@@ -100,7 +118,8 @@ public record ServerStatus(
                     json.getLong("clockMs", 0L),
                     json.getBoolean("diskHangs", false),
                     lags(json.getJsonObject("behind")),
-                    json.getLong("dataBytesMax", 0L));
+                    json.getLong("dataBytesMax", 0L),
+                    memberLimits(json.getJsonObject("memberLimits", new JsonObject())));
         } catch (DecodeException | ClassCastException | IllegalArgumentException e) {
             return null; // from another release, or damaged; nothing depends on it
         }

@@ -57,12 +57,12 @@ public final class QuotaRule implements WriteRule {
         return tooMany || tooLong ? ErrorCode.QUOTA_EXCEEDED : null;
     }
 
-    /** Whether there is a soft or a hard quota for the bytes at and below the node at {@code path}. */
-    public static boolean limitsBytes(DataTree tree, String path) {
+    /** The byte limit of the quota at this path, hard or soft; negative if there is none. */
+    public static long bytesLimit(DataTree tree, String path) {
         ZNode limits = tree.node(Quotas.limitsOf(path));
         byte[] data = limits == null ? null : limits.data();
         String text = data == null ? "" : new String(data, StandardCharsets.UTF_8);
-        return limit(text, "bytes") != NO_LIMIT || limit(text, "byteHardLimit") != NO_LIMIT;
+        return Math.max(limit(text, "bytes"), limit(text, "byteHardLimit"));
     }
 
     /** Whether that is a reason to refuse. */

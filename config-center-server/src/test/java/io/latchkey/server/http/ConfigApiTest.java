@@ -513,6 +513,6 @@ class ConfigApiTest {
                 CreateMode.PERSISTENT));
         HttpResponse<String> refused = server.put("/api/v1/namespaces/limited/keys/b", "1");
         assertThat(refused.statusCode()).isEqualTo(409);
-        assertThat(Served.json(refused).getString("detail")).contains("a quota below /zookeeper/quota");
+        assertThat(Served.json(refused).getString("detail")).contains("a quota under /zookeeper/quota");
     }
 }

@@ -15,6 +15,7 @@ import io.latchkey.zab.tree.CreateMode;
 import io.latchkey.zab.tree.Request;
 import io.latchkey.zab.tree.Result;
 import io.latchkey.zab.tree.Submission;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.net.http.HttpResponse;
 import java.util.List;
@@ -72,7 +73,7 @@ class NamespaceRoomTest {
         }
         assertThat(attention()).isEqualTo("[]");
         put(13);
-        assertThat(attention()).contains("'wild' takes 7", "at 100 percent", "latchkey namespace wild --bytes N");
+        assertThat(attention()).contains("'wild' uses 7", "at 100 percent", "latchkey namespace wild --bytes N");
         assertThat(server.get("/metrics").body())
                 .contains("latchkey_namespace_bytes{namespace=\"wild\"} 700000")
                 .contains("latchkey_namespace_memory_ratio{namespace=\"wild\"} 0.7");
@@ -80,7 +81,7 @@ class NamespaceRoomTest {
         assertThat(keys).isEqualTo(19);
         HttpResponse<String> refused = put(keys);
         assertThat(refused.statusCode()).isEqualTo(409);
-        assertThat(refused.body()).contains("half of what the servers' heaps can hold", "latchkey namespace");
+        assertThat(refused.body()).contains("half of the data limit", "latchkey namespace");
         Request.Create create =
                 new Request.Create("/config/wild/z", Served.bytes(VALUE), Acl.OPEN, CreateMode.PERSISTENT);
         assertThat(server.submit(Submission.ofServer(create))).isEqualTo(new Result.Failed(ErrorCode.QUOTA_EXCEEDED));
@@ -106,6 +107,38 @@ class NamespaceRoomTest {
     }
 
     @Test
+    void the_default_limit_covers_drafts_and_gray_releases() {
+        fill(0);
+        assertThat(server.put(NS + "wild/drafts/d", VALUE + VALUE + VALUE).statusCode())
+                .isEqualTo(409);
+        assertThat(gray(VALUE + VALUE + VALUE)).isEqualTo(409);
+    }
+
+    @Test
+    void an_explicit_limit_covers_old_versions_drafts_and_gray_releases() {
+        put(0);
+        JsonObject limit = new JsonObject().put("bytes", 4 * VALUE.length());
+        server.put(NS + "wild/settings", limit.encode(), "Content-Type", "application/json");
+
+        assertThat(server.put(NS + "wild/keys/k0", "y" + VALUE.substring(1)).statusCode())
+                .isEqualTo(200);
+        assertThat(server.put(NS + "wild/drafts/d", VALUE).statusCode()).isEqualTo(201);
+        assertThat(gray(VALUE)).isEqualTo(201);
+
+        assertThat(server.put(NS + "wild/keys/k0", VALUE).statusCode()).isEqualTo(409);
+        assertThat(server.put(NS + "wild/drafts/e", VALUE).statusCode()).isEqualTo(409);
+        assertThat(gray(VALUE)).isEqualTo(409);
+        assertThat(server.delete(NS + "wild/drafts/d").statusCode()).isLessThan(300);
+        assertThat(server.put(NS + "wild/keys/k0", VALUE).statusCode()).isEqualTo(200);
+    }
+
+    private int gray(String value) {
+        JsonArray changes = new JsonArray().add(new JsonObject().put("key", "g").put("value", value));
+        return server.post(NS + "wild/gray", new JsonObject().put("percent", 5).put("changes", changes))
+                .statusCode();
+    }
+
+    @Test
     void so_does_a_quota_of_its_bytes_but_not_one_of_its_nodes() {
         int keys = fill(0);
         for (String path : List.of("/zookeeper/quota/config", "/zookeeper/quota/config/wild")) {
@@ -125,7 +158,7 @@ class NamespaceRoomTest {
         server.publish("wild", "folder/a", "1");
         fill(0);
         server.hears(2, new JsonObject().put("role", "FOLLOWING").put("dataBytesMax", 3_000_000));
-        assertThat(attention()).contains("MB: writes that add data to it are refused");
+        assertThat(attention()).contains("drafts: writes that add data to it are refused");
         assertThat(server.put(NS + "wild/keys/folder/a", "2").statusCode()).isEqualTo(409);
         assertThat(server.delete(NS + "wild/keys/folder").statusCode()).isEqualTo(200);
     }

@@ -18,6 +18,7 @@ import io.vertx.openapi.mediatype.MediaTypeRegistry;
 import io.vertx.openapi.validation.ValidationContext;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -33,6 +34,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
+import org.snakeyaml.engine.v2.api.lowlevel.Parse;
+import org.snakeyaml.engine.v2.events.AliasEvent;
+import org.snakeyaml.engine.v2.events.Event;
+import org.snakeyaml.engine.v2.events.NodeEvent;
 
 /**
  * The document describes what the server does: the same operations and parameters, and answers that fit its schemas.
@@ -60,6 +65,19 @@ class OpenApiTest {
         LoadSettings settings =
                 LoadSettings.builder().setAllowDuplicateKeys(false).build();
         return new JsonObject(new JsonObject((Map<String, Object>) new Load(settings).loadFromString(yaml)).encode());
+    }
+
+    /** YAML 1.2 allows an anchor to be redefined, but PyYAML rejects such a document. */
+    @Test
+    void anchors_are_unique() {
+        List<String> anchors = new ArrayList<>();
+        for (Event event : new Parse(LoadSettings.builder().build())
+                .parseString(server.get("/openapi.yaml").body())) {
+            if (event instanceof NodeEvent node && !(event instanceof AliasEvent)) {
+                node.getAnchor().ifPresent(anchor -> anchors.add(anchor.getValue()));
+            }
+        }
+        assertThat(anchors).isNotEmpty().doesNotHaveDuplicates();
     }
 
     @Test

@@ -444,8 +444,8 @@ class ReviewTest extends WithUsers {
         done(server.put(API + "small/keys/a", "12345", "Authorization", admin));
         done(put(API + "small/settings", new JsonObject().put("nodes", 3).put("bytes", 10), admin));
         done(server.put(API + "small/keys/b/c", "1234", "Authorization", admin));
-        refused(server.put(API + "small/keys/d", "", "Authorization", admin), 409, "a limit of the namespace");
-        refused(server.put(API + "small/keys/a", "1234567", "Authorization", admin), 409, "a limit of the namespace");
+        refused(server.put(API + "small/keys/d", "", "Authorization", admin), 409, "the limit of the namespace");
+        refused(server.put(API + "small/keys/a", "1234567", "Authorization", admin), 409, "the limit of the namespace");
         done(server.put(API + "small/keys/a", "123456", "Authorization", admin));
         try (ZooKeeper stock = connected()) {
             assertThatThrownBy(() -> stock.setData("/config/small/a", new byte[7], -1))

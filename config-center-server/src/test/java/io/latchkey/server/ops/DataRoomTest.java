@@ -12,8 +12,11 @@ import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.Preparer;
 import io.latchkey.zab.tree.Request;
 import io.latchkey.zab.tree.Submission;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class DataRoomTest {
     private static final int DATA_BYTES = 1_000_000;
@@ -31,7 +34,7 @@ class DataRoomTest {
     }
 
     @Test
-    void the_smallest_heap_that_is_connected_counts() {
+    void the_smallest_heap_sets_the_limit_while_its_member_is_down() {
         long own = room.bytesMax(MEMBERS);
         ClusterStatus cluster = new ClusterStatus(
                 () -> {
@@ -45,11 +48,34 @@ class DataRoomTest {
         cluster.heard(5, status(1)); // no member
         assertThat(room.bytesMax(MEMBERS)).isEqualTo(own / 2);
         cluster.lost(3);
-        assertThat(room.bytesMax(MEMBERS)).isEqualTo(own);
+        assertThat(room.bytesMax(MEMBERS)).isEqualTo(own / 2);
+        assertThat(room.bytesMax(QuorumConfig.majorityOf(1, 2, 4)))
+                .as("after its removal")
+                .isEqualTo(own);
+        cluster.heard(3, status(own));
+        assertThat(room.bytesMax(MEMBERS))
+                .as("after its restart with a larger heap")
+                .isEqualTo(own);
+    }
+
+    @Test
+    void the_limit_of_a_member_survives_a_restart(@TempDir Path dir) {
+        MemberLimitsFile.attach(dir, room, Runnable::run);
+        room.heard(3, 1_000);
+
+        DataRoom restarted = new DataRoom(room.budget());
+        MemberLimitsFile.attach(dir, restarted, Runnable::run);
+        assertThat(restarted.bytesMax(MEMBERS)).isEqualTo(1_000);
+        restarted.heard(3, 2_000);
+        restarted.recall(Map.of(3, 1_000L));
+        assertThat(restarted.bytesMax(MEMBERS))
+                .as("the member's own report takes precedence")
+                .isEqualTo(2_000);
     }
 
     private static byte[] status(long dataBytesMax) {
-        return new ServerStatus(Role.FOLLOWING, true, 1, 1, 1, true, false, 0, false, null, dataBytesMax).encode();
+        return new ServerStatus(Role.FOLLOWING, true, 1, 1, 1, true, false, 0, false, null, dataBytesMax, Map.of())
+                .encode();
     }
 
     @Test
@@ -57,11 +83,11 @@ class DataRoomTest {
         assertThat(room.attention(tree(DATA_BYTES / 10), MEMBERS)).isNull();
         assertThat(room.attention(tree((int) (room.bytesMax(MEMBERS) * 3 / 4) - 10_000), MEMBERS))
                 .startsWith("data take 7")
-                .contains("percent of what this heap can hold", "at 100 percent", "jvm.options", "fewer versions");
+                .contains("percent of what this heap can hold", "at 100 percent", "jvm.options", "latchkey memory");
         DataTree full = tree((int) room.bytesMax(MEMBERS));
         assertThat(room.isFull(full, MEMBERS)).isTrue();
         assertThat(room.attention(full, MEMBERS))
-                .contains("writes that add data are refused; reads, locks and deletions go on");
+                .contains("writes that add data are refused; reads, locks and deletions continue");
         room.heard(2, room.bytesMax(MEMBERS) / 2);
         assertThat(room.attention(full, MEMBERS)).contains("the heap of server 2, the smallest, can hold");
     }

@@ -19,8 +19,20 @@ import org.jspecify.annotations.Nullable;
 public final class DataTree {
     private static final DataTree EMPTY = SystemNodes.createTree();
 
-    /** Of a node beside its name and its data, as measured: 160 to 230, with indexes and Java's headers. */
+    /** Overhead of a znode in addition to its path and data. Measured: 160 to 230 bytes. */
     private static final int NODE_BYTES = 256;
+
+    /** Additional overhead of an ephemeral or container znode: its entries in the session, queue and lock indexes. */
+    private static final int INDEXED_NODE_BYTES = 384;
+
+    /** Overhead of an ACL entry in addition to its text. */
+    private static final int ACL_ENTRY_BYTES = 160;
+
+    /** A session with its entry in the leader's expiry queue. */
+    private static final int SESSION_BYTES = 256;
+
+    /** {@link #NODE_BYTES} covers a name up to this length even at two bytes per character. */
+    private static final int SHORT_NAME_LENGTH = 24;
 
     /**
      * Java's collector divides a heap of less than 4 GiB into regions of this size. What takes more than half of one
@@ -40,9 +52,10 @@ public final class DataTree {
      * What is counted along with every change.
      *
      * @param dataBytes characters of paths and bytes of data
-     * @param memoryBytes see {@link DataTree#memoryBytes}
+     * @param memoryBytes of all znodes, see {@link DataTree#memoryBytes()}
+     * @param sessionScopedBytes the part of {@code memoryBytes} that is not in persistent znodes
      */
-    record Totals(long digest, int nodes, long dataBytes, long memoryBytes) {}
+    record Totals(long digest, int nodes, long dataBytes, long memoryBytes, long sessionScopedBytes) {}
 
     /**
      * What is found by them follows from the nodes.
@@ -80,7 +93,7 @@ public final class DataTree {
         return new DataTree(
                 0,
                 root,
-                new Totals(digest, 1, root.dataLength(), memoryBytes(0, root.dataLength())),
+                new Totals(digest, 1, root.dataLength(), memoryBytes(0, "", root), 0),
                 ExtensionsKt.persistentHashMapOf(),
                 Indexes.EMPTY);
     }
@@ -109,16 +122,46 @@ public final class DataTree {
         return totals.dataBytes();
     }
 
-    /** What this tree takes in memory, about; the same on all servers. */
+    /** Estimated heap usage of all znodes and sessions. The estimate is identical on all servers. */
     public long memoryBytes() {
-        return totals.memoryBytes();
+        return totals.memoryBytes() + (long) SESSION_BYTES * sessions.size();
     }
 
-    /** The same of one node, whose path and data are so long. */
-    static long memoryBytes(int pathLength, int dataLength) {
-        boolean alone = dataLength > REGION_BYTES / 2;
-        long data = alone ? (dataLength + HEADER_BYTES + REGION_BYTES - 1) / REGION_BYTES * REGION_BYTES : dataLength;
-        return NODE_BYTES + pathLength + data;
+    /** The part of {@link #memoryBytes()} that sessions, ephemeral znodes, containers and tombstones use. */
+    public long sessionScopedBytes() {
+        return totals.sessionScopedBytes() + (long) SESSION_BYTES * sessions.size();
+    }
+
+    /** Estimated heap usage of one znode, without its children. */
+    public static long memoryBytes(int pathLength, String name, NodeView node) {
+        int length = node.dataLength();
+        boolean humongous = length > REGION_BYTES / 2;
+        long data = humongous ? (length + HEADER_BYTES + REGION_BYTES - 1) / REGION_BYTES * REGION_BYTES : length;
+        long indexes = node.kind() == NodeKind.PERSISTENT ? 0 : INDEXED_NODE_BYTES + 3L * pathLength;
+        return NODE_BYTES + pathLength + wideCharacterBytes(name) + data + aclBytes(node.acl()) + indexes;
+    }
+
+    /** The JVM stores a string at two bytes per character if any character is outside Latin-1. */
+    private static int wideCharacterBytes(String name) {
+        for (int i = name.length() > SHORT_NAME_LENGTH ? 0 : name.length(); i < name.length(); i++) {
+            if (name.charAt(i) > 0xff) {
+                return name.length();
+            }
+        }
+        return 0;
+    }
+
+    /** The usual single {@code world:anyone} entry is shared among znodes and therefore not charged. */
+    private static long aclBytes(List<Acl> acl) {
+        if (acl.size() == 1 && acl.get(0).id().equals(Id.ANYONE)) {
+            return 0;
+        }
+        long bytes = 0;
+        for (int i = 0; i < acl.size(); i++) {
+            Id id = acl.get(i).id();
+            bytes += ACL_ENTRY_BYTES + id.scheme().length() + id.id().length() + wideCharacterBytes(id.id());
+        }
+        return bytes;
     }
 
     /** The node at an absolute path, the root for "/" and for "", null when there is none. */
@@ -216,6 +259,11 @@ public final class DataTree {
     /** How much there is of a namespace of the configuration; 0 of all if there is none. */
     public NamespaceUse namespaceUse(String namespace) {
         return indexes.namespaces().use(namespace);
+    }
+
+    /** The namespace that the znode at {@code path} is charged to, or null if there is none. */
+    public static @Nullable String namespaceOf(String path) {
+        return NamespaceIndex.namespaceOf(path);
     }
 
     /** The same of all namespaces, in no particular order; a view, which costs nothing to get. */

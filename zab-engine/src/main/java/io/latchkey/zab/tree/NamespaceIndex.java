@@ -1,23 +1,29 @@
 package io.latchkey.zab.tree;
 
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import kotlinx.collections.immutable.ExtensionsKt;
 import kotlinx.collections.immutable.PersistentMap;
 import org.jspecify.annotations.Nullable;
 
-/** How much there is of each namespace. All of it follows from the nodes, so it is in no snapshot and no digest. */
+/** The resource usage of each namespace. It is derived from the znodes, so snapshots and the digest exclude it. */
 final class NamespaceIndex {
     static final NamespaceIndex EMPTY = new NamespaceIndex(ExtensionsKt.persistentHashMapOf());
 
     private static final String VALUES = "/config/";
-    /** What else grows with the changes of a namespace; all other things that one has are bounded by their number. */
-    private static final String HISTORY = "/latchkey/history/";
+    private static final String SYSTEM = SystemNodes.RESERVED + "/";
 
-    private static final String RELEASES = "/latchkey/releases/";
+    /** The directories in which the server stores data for a namespace, under the name of the namespace. */
+    private static final List<String> DIRECTORIES = Stream.of(
+                    "history", "releases", "deleted", "drafts", "gray", "namespaces", "removed")
+            .map(name -> SYSTEM + name + "/")
+            .toList();
 
-    /** Of paths for which {@link #isAbove} is true. */
-    static final int TOP_LENGTH_MAX = "/latchkey/releases".length();
+    /** The maximum length of a path for which {@link #isAbove} is true. */
+    static final int TOP_LENGTH_MAX =
+            DIRECTORIES.stream().mapToInt(String::length).max().orElseThrow() - 1;
 
     private final PersistentMap<String, NamespaceUse> byName;
 
@@ -25,10 +31,10 @@ final class NamespaceIndex {
         this.byName = byName;
     }
 
-    /** Whether children of the node at this path are namespaces, or their past. */
+    /** Whether the children of the znode at this path are named after namespaces. */
     static boolean isAbove(String path) {
         String top = path + "/";
-        return top.equals(VALUES) || top.equals(HISTORY) || top.equals(RELEASES);
+        return top.equals(VALUES) || DIRECTORIES.contains(top);
     }
 
     NamespaceUse use(String namespace) {
@@ -39,26 +45,57 @@ final class NamespaceIndex {
         return Collections.unmodifiableMap(byName);
     }
 
-    /**
-     * With more of what is at and below {@code path}; negative for what is gone. Asked for each change of the tree,
-     * most of which concern no namespace, so it takes plain numbers.
-     */
-    NamespaceIndex plus(String path, long nodes, long bytes, long memoryBytes) {
-        String top = top(path);
-        if (top == null) {
+    /** Accounts for one created, changed or deleted znode. Allocates nothing if the znode is in no namespace. */
+    NamespaceIndex changed(String path, @Nullable ZNode was, @Nullable ZNode now, long memoryBytes) {
+        if (top(path) == null) {
             return this;
         }
-        int end = path.indexOf('/', top.length());
-        String name = path.substring(top.length(), end < 0 ? path.length() : end);
-        boolean past = !top.equals(VALUES);
-        NamespaceUse now = use(name).plus(new NamespaceUse(past ? 0 : nodes, past ? 0 : bytes, memoryBytes));
+        int before = was == null ? 0 : was.dataLength();
+        int after = now == null ? 0 : now.dataLength();
+        int nodes = (now == null ? 0 : 1) - (was == null ? 0 : 1);
+        return plus(
+                path,
+                new NamespaceUse(
+                        nodes,
+                        after - before,
+                        memoryBytes,
+                        NamespaceUse.retained(after) - NamespaceUse.retained(before)));
+    }
+
+    /** Adds the usage of znodes at or under {@code path}. */
+    NamespaceIndex plus(String path, NamespaceUse more) {
+        String name = namespaceOf(path);
+        if (name == null) {
+            return this;
+        }
+        NamespaceUse now = use(name)
+                .plus(
+                        path.startsWith(VALUES)
+                                ? new NamespaceUse(more.nodes(), more.bytes(), more.memoryBytes(), 0)
+                                : new NamespaceUse(0, 0, more.memoryBytes(), more.retainedBytes()));
         return new NamespaceIndex(now.equals(NamespaceUse.NONE) ? byName.removing(name) : byName.putting(name, now));
+    }
+
+    static @Nullable String namespaceOf(String path) {
+        String top = top(path);
+        if (top == null) {
+            return null;
+        }
+        int end = path.indexOf('/', top.length());
+        return path.substring(top.length(), end < 0 ? path.length() : end);
     }
 
     private static @Nullable String top(String path) {
         if (path.startsWith(VALUES)) {
             return VALUES;
         }
-        return path.startsWith(HISTORY) ? HISTORY : path.startsWith(RELEASES) ? RELEASES : null;
+        if (path.startsWith(SYSTEM)) {
+            for (String directory : DIRECTORIES) {
+                if (path.startsWith(directory)) {
+                    return directory;
+                }
+            }
+        }
+        return null;
     }
 }

@@ -1,21 +1,34 @@
 package io.latchkey.zab.tree;
 
 /**
- * How much there is of a namespace of the configuration.
+ * The resource usage of a configuration namespace.
  *
- * @param nodes itself, its keys and its folders
- * @param bytes of its values
- * @param memoryBytes what its values, their history and its releases take, see {@link DataTree#memoryBytes}
+ * @param nodes the number of keys and folders, plus one for the namespace itself
+ * @param bytes the total length of the current values
+ * @param memoryBytes the heap usage of everything that is stored for the namespace, see {@link DataTree#memoryBytes()}
+ * @param retainedBytes the total length of the versions (including the current ones), drafts, gray releases and
+ *     schemas, without their metadata
  */
-public record NamespaceUse(long nodes, long bytes, long memoryBytes) {
-    static final NamespaceUse NONE = new NamespaceUse(0, 0, 0);
+public record NamespaceUse(long nodes, long bytes, long memoryBytes, long retainedBytes) {
+    static final NamespaceUse NONE = new NamespaceUse(0, 0, 0, 0);
 
-    /** Of one node. */
-    static NamespaceUse of(int pathLength, int dataLength) {
-        return new NamespaceUse(1, dataLength, DataTree.memoryBytes(pathLength, dataLength));
+    /** The tree does not parse stored records, so it assumes that this many bytes of each are metadata. */
+    private static final int METADATA_BYTES = 256;
+
+    /** The usage of one znode. */
+    static NamespaceUse of(int dataLength, long memoryBytes) {
+        return new NamespaceUse(1, dataLength, memoryBytes, retained(dataLength));
+    }
+
+    static int retained(int dataLength) {
+        return Math.max(0, dataLength - METADATA_BYTES);
     }
 
     NamespaceUse plus(NamespaceUse more) {
-        return new NamespaceUse(nodes + more.nodes, bytes + more.bytes, memoryBytes + more.memoryBytes);
+        return new NamespaceUse(
+                nodes + more.nodes,
+                bytes + more.bytes,
+                memoryBytes + more.memoryBytes,
+                retainedBytes + more.retainedBytes);
     }
 }

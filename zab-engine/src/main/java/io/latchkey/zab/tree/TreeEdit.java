@@ -23,6 +23,7 @@ final class TreeEdit {
     private int nodes;
     private long dataBytes;
     private long memoryBytes;
+    private long sessionScopedBytes;
     private PersistentMap<Long, Session> sessions;
     private EphemeralIndex ephemerals;
     private QueueIndex queues;
@@ -41,6 +42,7 @@ final class TreeEdit {
         nodes = from.totals.nodes();
         dataBytes = from.totals.dataBytes();
         memoryBytes = from.totals.memoryBytes();
+        sessionScopedBytes = from.totals.sessionScopedBytes();
         sessions = from.sessions;
         ephemerals = from.indexes.ephemerals();
         queues = from.indexes.queues();
@@ -69,7 +71,7 @@ final class TreeEdit {
     DataTree tree() {
         DataTree tree = made;
         if (tree == null || tree.zxid() != zxid) {
-            DataTree.Totals totals = new DataTree.Totals(digest, nodes, dataBytes, memoryBytes);
+            DataTree.Totals totals = new DataTree.Totals(digest, nodes, dataBytes, memoryBytes, sessionScopedBytes);
             DataTree.Indexes indexes =
                     new DataTree.Indexes(ephemerals, queues, quotas, namespaces, reapable, timeToLivePaths);
             tree = new DataTree(zxid, root, totals, sessions, indexes);
@@ -190,9 +192,7 @@ final class TreeEdit {
         digest += node.digest(TreeDigest.path(path));
         nodes++;
         dataBytes += path.length() + node.dataLength();
-        long memory = DataTree.memoryBytes(path.length(), node.dataLength());
-        memoryBytes += memory;
-        namespaces = namespaces.plus(path, 1, node.dataLength(), memory);
+        charge(path, null, node);
         if (TimeToLive.of(node.acl()) > 0) {
             timeToLivePaths = timeToLivePaths.adding(path);
         }
@@ -200,6 +200,19 @@ final class TreeEdit {
             existingSession(node.owner());
             ephemerals = ephemerals.adding(node.owner(), path);
         }
+    }
+
+    /** Accounts for the memory of a znode that is created ({@code was} is null), changed or deleted. */
+    private void charge(String path, @Nullable ZNode was, @Nullable ZNode now) {
+        String name = was == null || now == null ? ZPath.name(path) : ""; // the name of a changed znode cancels out
+        long memory = (now == null ? 0 : DataTree.memoryBytes(path.length(), name, now))
+                - (was == null ? 0 : DataTree.memoryBytes(path.length(), name, was));
+        memoryBytes += memory;
+        ZNode node = now == null ? was : now;
+        if (node != null && node.kind() != NodeKind.PERSISTENT) {
+            sessionScopedBytes += memory;
+        }
+        namespaces = namespaces.changed(path, was, now, memory);
     }
 
     private void delete(String path) {
@@ -220,10 +233,8 @@ final class TreeEdit {
         digest -= node.digest(TreeDigest.path(path));
         nodes--;
         dataBytes -= path.length() + node.dataLength();
-        long memory = DataTree.memoryBytes(path.length(), node.dataLength());
-        memoryBytes -= memory;
+        charge(path, node, null);
         quotas = quotas.deleted(path, node.dataLength());
-        namespaces = namespaces.plus(path, -1, -node.dataLength(), -memory);
         timeToLivePaths = timeToLivePaths.removing(path);
         if (node.kind() == NodeKind.EPHEMERAL) {
             ephemerals = ephemerals.removing(node.owner(), path);
@@ -242,11 +253,9 @@ final class TreeEdit {
         ZNode next = node.withData(txn.data(), txn.version(), zxid, timeMs);
         replace(txn.path(), way, next);
         int more = next.dataLength() - node.dataLength();
-        long memory = DataTree.memoryBytes(0, next.dataLength()) - DataTree.memoryBytes(0, node.dataLength());
         dataBytes += more;
-        memoryBytes += memory;
         quotas = quotas.changed(txn.path(), 0, more);
-        namespaces = namespaces.plus(txn.path(), 0, more, memory);
+        charge(txn.path(), node, next);
         changes.add(new Change.DataChanged(txn.path(), next));
         return new Result.Updated(UnusedNodes.stat(txn.path(), next));
     }
@@ -259,6 +268,7 @@ final class TreeEdit {
         timeToLivePaths = TimeToLive.of(next.acl()) > 0
                 ? timeToLivePaths.adding(txn.path())
                 : timeToLivePaths.removing(txn.path());
+        charge(txn.path(), node, next);
         changes.add(new Change.AclChanged(txn.path(), next));
         return new Result.Updated(UnusedNodes.stat(txn.path(), next));
     }

@@ -35,6 +35,7 @@ public final class TreeLoader {
     private int nodes;
     private long dataBytes;
     private long memoryBytes;
+    private long sessionScopedBytes;
 
     /**
      * @param zxid the one that the tree is of
@@ -97,7 +98,7 @@ public final class TreeLoader {
         }
         if (above == null) {
             root = node;
-            count(TreeDigest.ROOT_PATH, 0, node);
+            count(TreeDigest.ROOT_PATH, 0, "", node);
         } else {
             count(above, done.name, node, done.below);
             above.children.node(done.name, node);
@@ -106,12 +107,12 @@ public final class TreeLoader {
 
     private void count(Open above, String name, NodeView node, NamespaceUse below) {
         int pathLength = above.pathLength + 1 + name.length();
-        count(TreeDigest.path(above.pathHash, name), pathLength, node);
+        long memory = count(TreeDigest.path(above.pathHash, name), pathLength, name, node);
         if (above.isInNamespace) {
-            above.below = above.below.plus(below).plus(NamespaceUse.of(pathLength, node.dataLength()));
+            above.below = above.below.plus(below).plus(NamespaceUse.of(node.dataLength(), memory));
         } else if (above.isAboveNamespaces) {
-            NamespaceUse all = below.plus(NamespaceUse.of(pathLength, node.dataLength()));
-            namespaces = namespaces.plus(above.pathOf(name), all.nodes(), all.bytes(), all.memoryBytes());
+            NamespaceUse all = below.plus(NamespaceUse.of(node.dataLength(), memory));
+            namespaces = namespaces.plus(above.pathOf(name), all);
         }
         above.enter(name, node);
         if (TimeToLive.of(node.acl()) > 0) {
@@ -128,14 +129,18 @@ public final class TreeLoader {
         }
     }
 
-    private void count(long pathHash, int pathLength, NodeView node) {
+    /** Returns the memory that is charged for the znode. */
+    private long count(long pathHash, int pathLength, String name, NodeView node) {
         if (node.createCount() < 0) {
             throw new IllegalArgumentException("negative count of children");
         }
         digest += TreeDigest.node(pathHash, node);
         nodes++;
         dataBytes += pathLength + node.dataLength();
-        memoryBytes += DataTree.memoryBytes(pathLength, node.dataLength());
+        long memory = DataTree.memoryBytes(pathLength, name, node);
+        memoryBytes += memory;
+        sessionScopedBytes += node.kind() == NodeKind.PERSISTENT ? 0 : memory;
+        return memory;
     }
 
     private void ephemeral(String path, NodeView node) {
@@ -162,7 +167,7 @@ public final class TreeLoader {
         if (top == null || !open.isEmpty()) {
             throw new IllegalArgumentException("nodes are missing");
         }
-        DataTree.Totals totals = new DataTree.Totals(digest, nodes, dataBytes, memoryBytes);
+        DataTree.Totals totals = new DataTree.Totals(digest, nodes, dataBytes, memoryBytes, sessionScopedBytes);
         DataTree.Indexes indexes = new DataTree.Indexes(
                 ephemerals, queues, QuotaIndex.of(top), namespaces, reapable.build(), timeToLivePaths.build());
         return new DataTree(zxid, top, totals, sessions.build(), indexes);

@@ -206,13 +206,10 @@ public final class HealthRoutes {
         uses.forEach((name, use) -> text.sample(BYTES, Map.of("namespace", name), use.bytes()));
         text.head(
                 MEMORY,
-                "What a namespace without a limit of its own takes of the memory that it may take; 1 is all of it.",
+                "Fraction of its limit that a namespace uses, including history, drafts and gray releases.",
                 "gauge");
         for (String name : uses.keySet()) {
-            Double used = room.used(tree, name);
-            if (used != null) {
-                text.sample(MEMORY, Map.of("namespace", name), used);
-            }
+            text.sample(MEMORY, Map.of("namespace", name), room.used(tree, name));
         }
     }
 

@@ -79,8 +79,8 @@ public final class NamespaceCommand extends KeyCommand {
     @Option(
             names = "--bytes",
             paramLabel = "N",
-            description =
-                    "How many bytes all values may have; 0: half of what the servers can hold, with their history.")
+            description = "Maximum bytes of all values, including old versions, drafts and gray releases."
+                    + " 0: half of the cluster's data limit.")
     private @Nullable Integer bytes;
 
     @Option(

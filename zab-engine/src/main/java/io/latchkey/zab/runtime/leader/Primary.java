@@ -12,7 +12,6 @@ import io.latchkey.zab.runtime.EngineStatus.Measurements;
 import io.latchkey.zab.runtime.peers.PeerCodec;
 import io.latchkey.zab.runtime.peers.PeerFrame;
 import io.latchkey.zab.tree.Change;
-import io.latchkey.zab.tree.CreateMode;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.DataTree.Applied;
 import io.latchkey.zab.tree.NewBeginning;
@@ -144,6 +143,7 @@ public final class Primary {
 
     /** Forgets what was not committed: the servers that submitted it do so again in the next epoch. */
     private void forget() {
+        dataLimit.reset();
         inFlight.clear();
         waiting.clear();
         origins.clear();
@@ -193,7 +193,8 @@ public final class Primary {
         lastTimeMs = Math.max(lastTimeMs, wallClockMs.getAsLong());
         Reconfiguration.Step step = reconfiguration.prepare(ahead, zxid, submission);
         Preparer.Prepared prepared = prepare(zxid, originServer, originNumber, step.submission());
-        if (dataLimit.refuses(submission.request(), ahead, prepared.applied().tree())) {
+        if (!dataLimit.admits(
+                step.submission().request(), ahead, prepared.applied().tree())) {
             prepared = prepare(zxid, originServer, originNumber, refused(submission, ErrorCode.QUOTA_EXCEEDED));
             tellOfRefusals();
         }
@@ -216,8 +217,8 @@ public final class Primary {
         if (ticks >= nextToldTicks) {
             nextToldTicks = ticks + TOLD_TICKS;
             log.warn(
-                    "writes that add data are refused: the heap of a server has no room for more. 'latchkey status' tells"
-                            + " of which; give it more (-Xmx in jvm.options), or delete data");
+                    "writes that add data are refused: the data limit is reached. Run 'latchkey memory' to see what uses"
+                            + " the memory and to free it, or increase the heap (-Xmx in jvm.options)");
         }
     }
 
@@ -371,63 +372,6 @@ public final class Primary {
         /** A new epoch: what came before it and was not committed has to come again. */
         void clear() {
             progress.clear();
-        }
-    }
-
-    /**
-     * Refuses data for which the servers' heaps have no room. The leader decides, so that all servers stop at the same
-     * transaction, and none ends for want of memory. What gives data back goes on, and so do locks and sessions.
-     */
-    static final class DataLimit {
-        /**
-         * Half of the limit more is there for what is small: locks, sessions, and what the server keeps for itself, as
-         * sign-ins and settings. Servers may have started with less heap than the data were made for.
-         */
-        private static final int RESERVE_PARTS = 2;
-
-        private static final String OF_THE_SERVER = "/latchkey/";
-
-        private final LongSupplier bytesMax;
-
-        /** @param bytesMax the most that {@link DataTree#memoryBytes} may be */
-        DataLimit(LongSupplier bytesMax) {
-            this.bytesMax = bytesMax;
-        }
-
-        /** Whether a request is to be refused that leads from one tree to the other. */
-        boolean refuses(Request request, DataTree before, DataTree after) {
-            long bytes = after.memoryBytes();
-            long max = bytesMax.getAsLong();
-            return bytes > max
-                    && bytes > before.memoryBytes()
-                    && (addsData(request) || (addsEntries(request) && bytes - max > max / RESERVE_PARTS));
-        }
-
-        private static boolean addsData(Request request) {
-            if (request instanceof Request.Multi multi) {
-                return multi.ops().stream().anyMatch(DataLimit::addsData);
-            }
-            return (request instanceof Request.SetData set
-                            && set.data() != null // as where a key is deleted that has others below it
-                            && !set.path().startsWith(OF_THE_SERVER))
-                    || (request instanceof Request.Create create
-                            && !isForLocks(create.mode())
-                            && !create.path().startsWith(OF_THE_SERVER));
-        }
-
-        private static boolean isForLocks(CreateMode mode) {
-            return mode.kind() == NodeKind.EPHEMERAL || mode == CreateMode.CONTAINER;
-        }
-
-        private static boolean addsEntries(Request request) {
-            if (request instanceof Request.Multi multi) {
-                return multi.ops().stream().anyMatch(DataLimit::addsEntries);
-            }
-            return request instanceof Request.Create
-                    || request instanceof Request.SetData
-                    || request instanceof Request.Acquire
-                    || request instanceof Request.TakePermits
-                    || request instanceof Request.OpenSession;
         }
     }
 

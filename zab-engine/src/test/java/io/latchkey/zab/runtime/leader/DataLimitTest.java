@@ -2,83 +2,144 @@ package io.latchkey.zab.runtime.leader;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.latchkey.protocol.ErrorCode;
 import io.latchkey.zab.core.Zxid;
-import io.latchkey.zab.runtime.leader.Primary.DataLimit;
 import io.latchkey.zab.tree.Acl;
+import io.latchkey.zab.tree.Caller;
 import io.latchkey.zab.tree.CreateMode;
 import io.latchkey.zab.tree.DataTree;
+import io.latchkey.zab.tree.Id;
 import io.latchkey.zab.tree.Preparer;
 import io.latchkey.zab.tree.Request;
+import io.latchkey.zab.tree.Session;
 import io.latchkey.zab.tree.Submission;
 import java.util.List;
+import java.util.function.IntFunction;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class DataLimitTest {
-    private static final int LARGE = 100_000;
+    private static final int LARGE = 400_000;
+    private static final long SESSION = 7;
 
     private final Preparer preparer = new Preparer(List.of());
     private DataTree tree = DataTree.empty();
     private long max = Long.MAX_VALUE;
     private final DataLimit limit = new DataLimit(() -> max);
 
+    @BeforeEach
+    void fill() {
+        submit(new Request.OpenSession(SESSION, new byte[16], 10_000));
+        submit(create("/a", CreateMode.PERSISTENT, LARGE));
+        for (String directory : List.of("access", "drafts", "gray", "namespaces", "namespaces/app", "unknown")) {
+            assertThat(submit(create("/latchkey/" + directory, CreateMode.PERSISTENT, 0)))
+                    .isTrue();
+        }
+        max = tree.memoryBytes();
+    }
+
     @Test
-    void data_are_refused_when_the_limit_is_reached_and_what_gives_room_is_not() {
-        make(new Request.Create("/a", new byte[LARGE], Acl.OPEN, CreateMode.PERSISTENT));
-        max = tree.memoryBytes() + 1_000;
-        assertThat(refuses(create("/b", CreateMode.PERSISTENT, 100))).isFalse();
-        assertThat(refuses(create("/b", CreateMode.PERSISTENT, 10_000))).isTrue();
-        assertThat(refuses(new Request.Multi(List.of(
+    void rejects_growth_and_admits_writes_that_shrink_the_tree() {
+        assertThat(submit(create("/b", CreateMode.PERSISTENT, 0))).isFalse();
+        max -= 10_000;
+        assertThat(submit(new Request.SetData("/a", new byte[LARGE + 1], Request.ANY_VERSION)))
+                .isFalse();
+        assertThat(submit(new Request.SetData("/a", new byte[LARGE - 1], Request.ANY_VERSION)))
+                .isTrue();
+        assertThat(submit(new Request.Multi(List.of(
                         new Request.Delete("/a", Request.ANY_VERSION),
                         create("/b", CreateMode.PERSISTENT, LARGE / 2)))))
-                .as("less than before")
-                .isFalse();
-        max = tree.memoryBytes() - 10_000;
-        assertThat(refuses(new Request.SetData("/a", new byte[LARGE + 1], Request.ANY_VERSION)))
                 .isTrue();
-        assertThat(refuses(new Request.SetData("/a", new byte[LARGE - 1], Request.ANY_VERSION)))
-                .as("still too much, but less than before")
+    }
+
+    @Test
+    void only_listed_requests_may_use_the_reserve() {
+        for (String path : List.of("drafts/app", "gray/app", "namespaces/app/formats", "unknown/feature")) {
+            assertThat(submit(create("/latchkey/" + path, CreateMode.PERSISTENT, 1)))
+                    .as(path)
+                    .isFalse();
+        }
+        assertThat(submit(create("/ephemeral", CreateMode.EPHEMERAL, 0))).isFalse();
+        assertThat(submit(create("/container", CreateMode.CONTAINER, 1))).isFalse();
+        assertThat(submit(create("/locks/lock-", CreateMode.EPHEMERAL_SEQUENTIAL, 5_000)))
                 .isFalse();
-        assertThat(refuses(new Request.Delete("/a", Request.ANY_VERSION))).isFalse();
-        assertThat(refuses(new Request.SetData("/a", null, Request.ANY_VERSION)))
+        assertThat(submit(new Request.SetAcl("/a", acl(100), Request.ANY_VERSION)))
+                .isFalse();
+        assertThat(submit(new Request.Multi(List.of(
+                        create("/latchkey/access/one", CreateMode.PERSISTENT, 1),
+                        create("/b", CreateMode.PERSISTENT, 1)))))
                 .isFalse();
     }
 
     @Test
-    void locks_go_on_until_their_reserve_is_used_up_too() {
-        make(new Request.Create("/a", new byte[LARGE], Acl.OPEN, CreateMode.PERSISTENT));
-        max = tree.memoryBytes();
-        assertThat(refuses(create("/lock", CreateMode.CONTAINER, 0))).isFalse();
-        assertThat(refuses(create("/lock", CreateMode.CONTAINER, LARGE))).isTrue();
+    void a_flood_of_one_kind_leaves_room_for_more_important_kinds() {
+        assertThat(flood(i -> create("/latch-", CreateMode.EPHEMERAL_SEQUENTIAL, 10)))
+                .isPositive();
+        assertThat(flood(i -> create("/container" + i, CreateMode.CONTAINER, 0)))
+                .isPositive();
+        assertThat(flood(i -> create("/latchkey/access/" + i, CreateMode.PERSISTENT, 100)))
+                .isPositive();
+        assertThat(tree.memoryBytes()).isLessThan(max * 110 / 100);
+        assertThat(flood(i -> create("/latchkey/history/" + i, CreateMode.PERSISTENT, 0)))
+                .isPositive();
+        assertThat(flood(i -> create("/locks/lock-", CreateMode.EPHEMERAL_SEQUENTIAL, 100)))
+                .isPositive();
+        flood(i -> new Request.OpenSession(SESSION + 1 + i, new byte[16], 10_000));
+        assertThat(tree.memoryBytes()).isLessThanOrEqualTo(max * 125 / 100);
     }
 
-    /** Else nobody could sign in, or follow the advice to keep fewer versions. */
     @Test
-    void sign_ins_and_settings_go_on_too() {
-        make(create("/latchkey", CreateMode.PERSISTENT, 0));
-        make(new Request.Create("/latchkey/access", new byte[LARGE], Acl.OPEN, CreateMode.PERSISTENT));
-        max = tree.memoryBytes() * 3 / 4; // as after a start with less heap
-        Request signIn = create("/latchkey/access/one", CreateMode.PERSISTENT, 100);
-        assertThat(refuses(new Request.Multi(List.of(signIn)))).isFalse();
-        assertThat(refuses(new Request.Multi(List.of(signIn, create("/data", CreateMode.PERSISTENT, 100)))))
-                .isTrue();
+    void locks_sign_ins_and_deletions_work_after_a_restart_with_a_smaller_heap() {
+        max /= 2;
+        assertThat(flood(i -> create("/latchkey/history/" + i, CreateMode.PERSISTENT, 0)))
+                .isPositive();
+        assertThat(flood(i -> create("/latchkey/access/" + i, CreateMode.PERSISTENT, 100)))
+                .isPositive();
+        assertThat(flood(i -> create("/container" + i, CreateMode.CONTAINER, 0)))
+                .isPositive();
+        assertThat(flood(i -> create("/locks/lock-", CreateMode.EPHEMERAL_SEQUENTIAL, 100)))
+                .isPositive();
+        assertThat(tree.memoryBytes()).isLessThan(max * 211 / 100);
+    }
+
+    @Test
+    void acls_and_wide_names_are_charged() {
+        max = Long.MAX_VALUE;
+        long before = tree.memoryBytes();
+        submit(new Request.Create("/" + "\u4e2d".repeat(2_000), null, acl(50_000), CreateMode.PERSISTENT));
+        assertThat(tree.memoryBytes() - before).isGreaterThan(54_000);
+        submit(new Request.Delete("/" + "\u4e2d".repeat(2_000), Request.ANY_VERSION));
+        assertThat(tree.memoryBytes()).isEqualTo(before);
+    }
+
+    private static List<Acl> acl(int length) {
+        return List.of(new Acl(Acl.ALL, new Id("digest", "u".repeat(length) + ":x")));
     }
 
     private static Request create(String path, CreateMode mode, int bytes) {
         return new Request.Create(path, new byte[bytes], Acl.OPEN, mode);
     }
 
-    private boolean refuses(Request request) {
-        return limit.refuses(request, tree, after(request));
+    /** Submits requests until one is rejected, and returns how many were admitted. */
+    private int flood(IntFunction<Request> request) {
+        int admitted = 0;
+        while (submit(request.apply(admitted))) {
+            assertThat(++admitted).isLessThan(10_000);
+        }
+        return admitted;
     }
 
-    private void make(Request request) {
-        tree = after(request);
-    }
-
-    private DataTree after(Request request) {
+    private boolean submit(Request request) {
         long zxid = Math.max(tree.zxid(), Zxid.of(1, 0)) + 1;
-        return preparer.prepare(tree, zxid, 1, 0, 1_000, Submission.ofServer(request))
-                .applied()
-                .tree();
+        Session session = tree.session(SESSION);
+        Submission submission = session == null
+                ? Submission.ofServer(request)
+                : new Submission(SESSION, session.attachment(), Caller.SERVER, null, request);
+        DataTree.Applied applied =
+                preparer.prepare(tree, zxid, 1, 0, 1_000, submission).applied();
+        assertThat(applied.result().error()).isEqualTo(ErrorCode.OK);
+        boolean admitted = limit.admits(request, tree, applied.tree());
+        tree = admitted ? applied.tree() : tree;
+        return admitted;
     }
 }
