@@ -89,7 +89,7 @@
     <cyclonedx.skip>true</cyclonedx.skip>
     <shade.skip>false</shade.skip>
 
-    <!-- Left to options of bin/test: tests on real disks, which need root, and more of the same in larger amounts. -->
+    <!-- Run by options of bin/test. Its default tier also excludes the tag e2e. -->
     <test.groups.excluded>disk,long</test.groups.excluded>
     <test.output.file>true</test.output.file>
     <!-- Processes that share the test classes of a module; each loads and compiles the same code again. -->

@@ -10,6 +10,7 @@
   </parent>
 
   <artifactId>benchmarks</artifactId>
+  <name>Latchkey benchmarks</name>
   <description>Load tool and JMH benchmarks</description>
 
   <properties>

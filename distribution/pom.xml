@@ -10,6 +10,7 @@
   </parent>
 
   <artifactId>distribution</artifactId>
+  <name>Latchkey CLI and distribution</name>
   <description>The program: command line, local test servers, packages, and tests of it as it is shipped</description>
 
   <properties>

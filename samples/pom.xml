@@ -10,6 +10,7 @@
   </parent>
 
   <artifactId>samples</artifactId>
+  <name>Latchkey samples</name>
   <description>One runnable main per use case</description>
 
   <properties>

@@ -11,7 +11,7 @@
   </parent>
 
   <artifactId>from-zookeeper</artifactId>
-  <name>Latchkey for data of ZooKeeper</name>
+  <name>Latchkey ZooKeeper migration</name>
   <description>Reads and writes Apache ZooKeeper's files, and copies from a running one</description>
 
   <dependencies>

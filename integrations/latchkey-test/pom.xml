@@ -11,7 +11,7 @@
   </parent>
 
   <artifactId>latchkey-test</artifactId>
-  <name>Latchkey for tests</name>
+  <name>Latchkey test support</name>
   <description>The server within a test: in memory, with faults on request, and an extension for JUnit</description>
 
   <properties>

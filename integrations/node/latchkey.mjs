@@ -48,7 +48,7 @@ export class LeaseLostError extends LatchkeyError {}
 /** The HTTP API of a server whose client port is known, since that port tells. */
 async function apiOf(clients, timeout, ca) {
   const { hostname: host, port } = new URL(clients);
-  const where = { host: host.replace(/[[\]]/g, ""), port: port || 2181, ca };
+  const where = { host: host.replace(/[[\]]/g, ""), port: Number(port || 2181), ca };
   const asked = ca ? tls.connect(where) : net.connect(where);
   asked.setTimeout(timeout, () => asked.destroy(new Error("no answer in time")));
   let answer = "";
@@ -77,7 +77,9 @@ function address(text) {
 class Servers {
   trouble = "no server has answered yet";
 
-  constructor(servers, { token, caFile, sessionTimeout = 10_000, patience = 10_000, owner }) {
+  /** @param {import("./latchkey.d.mts").ClientOptions} options */
+  constructor(servers, options) {
+    const { token, caFile, sessionTimeout = 10_000, patience = 10_000, owner } = options;
     const clients = process.env.LATCHKEY_SERVER?.split("/")[0].split(",");
     const named =
       servers || process.env.LATCHKEY_API || clients?.map((port) => CLIENTS + port.trim()) || "http://localhost:8080";
@@ -90,8 +92,12 @@ class Servers {
     this.owner = owner ?? `${process.pid}@${hostname()}`;
   }
 
-  /** Asks one server after the other until one answers. Returns the answer, and when it was asked for. */
-  async call(method, path, { body, until = now() + this.patience } = {}) {
+  /**
+   * Tries each server in turn until one responds. Returns the response and the time at which the request was sent.
+   * @param {{body?: object, until?: number}} [options]
+   */
+  async call(method, path, options = {}) {
+    const { body, until = now() + this.patience } = options;
     for (let asked = 0, sent; (sent = now()) < until - (asked && 100); asked++) {
       // each gets its part of the time, so that one that is frozen doesn't use up that of the others
       const rest = this.addresses.length - (asked % this.addresses.length);
@@ -362,7 +368,7 @@ export class Election {
   }
 
   async leader() {
-    const query = new URLSearchParams({ path: "/elections/" + this.name, places: 1, consistency: "linearizable" });
+    const query = new URLSearchParams({ path: "/elections/" + this.name, places: "1", consistency: "linearizable" });
     const { answer } = await this.#servers.call("GET", "locks?" + query);
     const holder = answer.locks[0]?.holders[0];
     return holder ? { owner: holder.owner, epoch: BigInt(holder.token) } : null;
@@ -370,7 +376,7 @@ export class Election {
 }
 
 /** Text in UTF-8, or in UTF-16 with its mark; undefined if it is neither. */
-function text(bytes) {
+function decodeUtf8(bytes) {
   const mark = bytes.subarray(0, 2).toString("hex");
   const encoding = { fffe: "utf-16le", feff: "utf-16be" }[mark] ?? "utf-8";
   try {
@@ -463,7 +469,7 @@ export class View {
   }
 
   async #step(after) {
-    const path = `${this.#path}/changes?${new URLSearchParams({ after, waitMs: WAIT })}`;
+    const path = `${this.#path}/changes?${new URLSearchParams({ after, waitMs: String(WAIT) })}`;
     let news;
     try {
       news = await this.#servers.try("GET", path, { timeout: WAIT + 5_000, signal: this.#closed.signal });
@@ -520,7 +526,7 @@ export class View {
 
   #show(values) {
     if (this.state === "CLOSED") return;
-    const texts = [...values.keys()].sort().map((key) => [key, text(values.get(key))]);
+    const texts = [...values.keys()].sort().map((key) => [key, decodeUtf8(values.get(key))]);
     for (const [key, found] of texts) {
       if (found === undefined && !this.#values.get(key)?.equals(values.get(key))) {
         console.warn("latchkey: left out: " + this.#noText(key));

@@ -11,7 +11,7 @@
   </parent>
 
   <artifactId>other-centers</artifactId>
-  <name>Latchkey for clients of other centers</name>
+  <name>Latchkey config center adapters</name>
   <description>Serves the stock clients of Spring Cloud Config, Apollo and Nacos; the server finds it if it is there</description>
 
   <dependencies>

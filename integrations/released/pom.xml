@@ -11,6 +11,7 @@
   </parent>
 
   <artifactId>released</artifactId>
+  <name>Latchkey API baseline</name>
   <description>What releases have offered, for the tests of other modules to compare with</description>
 
   <properties>

@@ -11,6 +11,7 @@
   </parent>
 
   <artifactId>simulator</artifactId>
+  <name>Latchkey simulator</name>
   <description>Engine and Java client together on virtual time, under faults; it has tests only</description>
 
   <properties>

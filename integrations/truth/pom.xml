@@ -11,6 +11,7 @@
   </parent>
 
   <artifactId>truth</artifactId>
+  <name>Latchkey delivery tests</name>
   <description>Tests whether servers, commands and admin UI say of applications what these really use</description>
 
   <properties>

@@ -123,8 +123,8 @@ async function configuration() {
 async function releases() {
   const of = { path: { namespace: "shop" } };
   const changes = [{ key: "pool.max", value: "30" }];
-  const first = await done(client.POST("/api/v1/namespaces/{namespace}/releases", { params: of, body: { changes } }));
-  expect("number" in first && first.number === 1, "the first release");
+  const firstRelease = await done(client.POST("/api/v1/namespaces/{namespace}/releases", { params: of, body: { changes } }));
+  expect("number" in firstRelease && firstRelease.number === 1, "the first release");
   expect((await done(client.GET("/api/v1/namespaces/{namespace}/releases", { params: of }))).releases.length === 1, "one release");
   const release = { path: { namespace: "shop", release: 1 } };
   await done(client.GET("/api/v1/namespaces/{namespace}/releases/{release}", { params: release }));

@@ -16,7 +16,7 @@ ttl_ms=10000
 # Leaves the status in $status and the body in $answer.
 call() {
   patience=$1 method=$2 address=$3 body=${4:-}
-  for round in 1 2 3 4 5 6; do
+  for _ in 1 2 3 4 5 6; do
     for server in $servers; do
       # by standard input, since all users of this machine see arguments
       out=$({

@@ -34,6 +34,7 @@ case $what in
   run)
     host=$prefix-$1
     shift
+    # shellcheck disable=SC2016 # expanded by the inner shell
     exec ip netns exec "$host" sh -c 'mount --bind "$0" /etc/hosts && exec "$@"' "$dir/hosts" "$@"
     ;;
   down)

@@ -27,6 +27,7 @@ copy_in() {
   done
 }
 
+# shellcheck disable=SC2086 # COPY has several arguments
 while read -r step arguments; do
   case $step in
     '' | '#'* | ARG | FROM | EXPOSE) ;;

@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * An application and a poller run on while a backup takes the place of what they have read. Nothing of that stays with
  * them, whether they come back at once or after the servers have written more than what was lost.
  */
+@Tag("e2e")
 class CopiesAfterRestoreTest {
     private static final int NEW_WRITES = 40;
     private static final String KEY = "the administrator's own key";

@@ -2,9 +2,9 @@ package io.latchkey.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.latchkey.client.testing.Ports;
+import io.latchkey.client.testing.Tools;
 import io.latchkey.client.testing.Waiting;
 import io.latchkey.server.access.TestCertificate;
 import io.latchkey.server.settings.Setting;
@@ -200,15 +200,14 @@ class RolesOfStockClientsTest {
         }
     }
 
-    /** {@code bin/test} fetches kazoo. */
     @Test
+    @Tag("e2e")
     @Tag("access-30")
     void kazoo_connects_by_tls_and_takes_the_locks_of_its_role() throws Exception {
         put("roles/anonymous", new JsonObject().put("rules", new JsonArray()));
         Path program = Files.writeString(dir.resolve("program.py"), KAZOO);
         ProcessBuilder python = new ProcessBuilder(
-                        "/usr/bin/env",
-                        "python3",
+                        Tools.require("python3").toString(),
                         program.toString(),
                         "localhost:" + securePort,
                         dir.resolve("server.crt").toString(),
@@ -217,13 +216,12 @@ class RolesOfStockClientsTest {
                         BEN,
                         Long.toString(Waiting.BOUND.toSeconds()))
                 .redirectErrorStream(true);
-        python.environment()
-                .put("PYTHONPATH", Path.of("../target/python").toAbsolutePath().toString());
         Process kazoo = python.start();
         String said = new String(kazoo.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         int exitCode = kazoo.waitFor();
-        boolean there = said.lines().anyMatch(line -> line.startsWith("kazoo ")); // Python may warn of something before
-        assumeTrue(there, "no kazoo: it is in Debian's package python3-kazoo");
+        if (said.contains("No module named 'kazoo'")) {
+            Tools.missing("kazoo");
+        }
         assertThat(exitCode).as(said).isZero();
         assertThat(said).contains("held by ['ben']\n", "no other\n");
     }

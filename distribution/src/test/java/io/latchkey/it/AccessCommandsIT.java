@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Users, roles, tokens and logins from the command line, on a server that speaks TLS. */
+@Tag("e2e")
 class AccessCommandsIT {
     private static final String STORE_PASSWORD = "changeit";
 

@@ -7,10 +7,12 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A server that has an administrator's key, and the commands that want it. */
+@Tag("e2e")
 class AdminKeyIT {
     private static final String KEY = "open sesame, please";
 

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.jar.JarFile;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * What people download: unpacked anywhere by one user, it runs for another, who starts it from the root directory. The
  * other is {@code nobody} if the tests run as root, else the same.
  */
+@Tag("e2e")
 class ArchiveIT {
     private static final String NOBODY = "nobody";
 

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A server process that dies again and again while people publish, and a file that collectors of logs move away. */
+@Tag("e2e")
 class AuditFileIT {
     private static final String KEY = "the administrator's own key";
     private static final int WRITERS = 4;

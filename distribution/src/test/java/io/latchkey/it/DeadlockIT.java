@@ -18,10 +18,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Three servers see a deadlock, and the leader of the moment ends it: one wait fails, once, whoever leads. */
 @OnThreeServers
+@Tag("e2e")
 class DeadlockIT {
     private static final AcquireOptions AGREED = AcquireOptions.waitForever().withFailOnDeadlock(true);
 

@@ -9,10 +9,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The Debian package, by dpkg itself, where root can make a copy of a Debian machine for it. */
+@Tag("e2e")
 class DebianPackageIT {
     private static final Path SCRIPT = Path.of("src/test/resources/package/debian.sh");
     private static final int NO_COPY = 77;

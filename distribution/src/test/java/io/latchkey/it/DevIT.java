@@ -17,10 +17,12 @@ import java.util.List;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code latchkey dev}: a newcomer's first command. */
+@Tag("e2e")
 class DevIT {
     /** Each node takes one port from the first on. */
     private static final int NODES_MAX = 3;

@@ -3,20 +3,19 @@ package io.latchkey.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.client.testing.Ports;
-import java.io.File;
-import java.nio.file.Files;
+import io.latchkey.client.testing.Tools;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Samples of what keeps former holders from writing, and of locks without any client of ours. */
+@Tag("e2e")
 class FencingSamplesIT {
     private static final Path LOCK_WITH_CURL = Path.of("..", "samples", "src", "main", "shell", "lock-with-curl.sh")
             .toAbsolutePath();
@@ -64,13 +63,13 @@ class FencingSamplesIT {
     }
 
     private static Program shell(String name, String... arguments) {
+        Tools.require("curl");
         List<String> command = new ArrayList<>(List.of("sh", LOCK_WITH_CURL.toString()));
         command.addAll(List.of(arguments));
         return Program.start(dir.resolve(name), command, Map.of());
     }
 
     @Test
-    @EnabledIf("curl")
     void curl_alone_holds_a_lock() throws Exception {
         try (Program first = shell("curl-1", "it/curl", "3", cluster.api(1))) {
             first.awaitSaid("I hold it. Fencing token: ");
@@ -85,7 +84,6 @@ class FencingSamplesIT {
     }
 
     @Test
-    @EnabledIf("curl")
     void curl_alone_sees_that_its_lock_was_taken_away() throws Exception {
         try (Program holder = shell("curl-3", "it/taken", LONG, cluster.api(1))) {
             holder.awaitSaid("I hold it. Fencing token: ");
@@ -96,10 +94,5 @@ class FencingSamplesIT {
             assertThat(holder.awaitEnd()).isEqualTo(1);
             assertThat(holder.said()).contains("LOST: ");
         }
-    }
-
-    static boolean curl() {
-        return Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
-                .anyMatch(at -> Files.isExecutable(Path.of(at, "curl")));
     }
 }

@@ -17,10 +17,12 @@ import java.util.Map;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A server that the system gives fewer file descriptors than there are clients. */
+@Tag("e2e")
 class FileDescriptorsIT {
     private static final int LIMIT = 300;
 

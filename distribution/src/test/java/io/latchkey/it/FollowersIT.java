@@ -13,10 +13,12 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Servers end and come back while configuration is published, and no application misses a change. */
 @OnThreeServers
+@Tag("e2e")
 class FollowersIT {
     private static final int FOLLOWERS = 30;
     private static final String NAMESPACE = "followed";

@@ -34,10 +34,12 @@ import org.apache.zookeeper.data.Stat;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Epochs are full again and again, at counters that no int can hold, and nobody notices. */
+@Tag("e2e")
 class FullEpochsIT {
     /** Before the first counter of a short epoch. */
     private static final long COUNTER_START = 0xffff_ff00L;

@@ -12,11 +12,13 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Members of a group are processes; one of them is killed. */
 @OnThreeServers
+@Tag("e2e")
 class GroupIT {
     private static final String GROUP = "it/crew";
     /** Of the one that is killed; long enough that a busy machine does not end it before. */

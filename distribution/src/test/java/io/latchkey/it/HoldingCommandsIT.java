@@ -13,10 +13,12 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code lock} and {@code elect} as a shell uses them: what they run has a lock or leads, and ends with that. */
+@Tag("e2e")
 class HoldingCommandsIT {
     @TempDir
     static Path dir;

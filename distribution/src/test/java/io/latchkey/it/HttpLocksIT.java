@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /** Locks over HTTP go on at another server when one is killed. */
 @OnThreeServers
+@Tag("e2e")
 class HttpLocksIT {
     private static final int TTL_MS = 120_000;
     private static final int WAIT_MS = 40_000;

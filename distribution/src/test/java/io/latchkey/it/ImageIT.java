@@ -12,10 +12,12 @@ import java.util.stream.Stream;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The image for containers, made and run without Docker, where root can make a copy of this machine for it. */
+@Tag("e2e")
 class ImageIT {
     private static final Path SCRIPT = Path.of("src/test/resources/package/image.sh");
     private static final int NO_COPY = 77;

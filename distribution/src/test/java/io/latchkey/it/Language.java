@@ -1,5 +1,6 @@
 package io.latchkey.it;
 
+import io.latchkey.client.testing.Tools;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -71,7 +72,7 @@ enum Language {
 
     /** Runs a program that finds the library. */
     Program start(Path dir, String name, String program, String... arguments) throws IOException {
-        Program.assumeInstalled(interpreter);
+        Tools.require(interpreter);
         Path library = ROOT.resolve("integrations").resolve(folder);
         Path installed = dir.resolve("node_modules/latchkey");
         if (this == NODE && !Files.exists(installed)) {

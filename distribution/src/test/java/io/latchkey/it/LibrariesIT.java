@@ -12,11 +12,13 @@ import java.util.EnumMap;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The libraries for other languages go on at another server when theirs freezes or dies. All of them run at once. */
 @OnThreeServers
+@Tag("e2e")
 class LibrariesIT {
     /** Long enough to find another server on a busy machine. */
     private static final int SESSION_SECONDS = 30;

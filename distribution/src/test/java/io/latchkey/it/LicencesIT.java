@@ -16,9 +16,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The executable jar tells under which licence all stands that is in it, and has the texts. */
+@Tag("e2e")
 class LicencesIT {
     private static final String LIST = "META-INF/licenses/README.txt";
     private static final Pattern ENTRY = Pattern.compile("(?m)^([a-z][\\w.-]+):([\\w*-]+) +([^(\\n]+)");

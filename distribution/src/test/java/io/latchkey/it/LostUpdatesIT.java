@@ -37,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
  * the servers or the resource refuse what comes too late, nothing that was acknowledged is lost; where nobody does, it
  * is.
  */
+@Tag("e2e")
 class LostUpdatesIT {
     private static final Duration SHORT = Duration.ofSeconds(3);
     private static final Set<Place> SAFE = EnumSet.of(Place.ZNODE, Place.CONFIG, Place.ROW, Place.SERVICE);

@@ -3,6 +3,7 @@ package io.latchkey.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.client.testing.Ports;
+import io.latchkey.client.testing.Tools;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,11 +12,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Whoever types the commands of a page from top to bottom has each of them work when its turn comes. */
+@Tag("e2e")
 class ManualIT {
     /** Plays him; beside it lies what he has before he begins, by the name of the page. */
     private static final Path READER =
@@ -34,7 +37,7 @@ class ManualIT {
     private static final String DATE = "#!/bin/sh\necho 2026-12-24T16:00:00Z\n";
 
     private static final List<String> PROGRAMS = List.of(
-            "latchkey latchkey-bench latchkey-sim test mvn java npm pip curl openssl git age gpg sudo docker kubectl head"
+            "latchkey latchkey-bench latchkey-sim test lint mvn java npm pip curl openssl git age gpg sudo docker kubectl head"
                     .split(" "));
 
     @TempDir
@@ -53,7 +56,7 @@ class ManualIT {
 
     /** What arrives at the programs when all blocks of a page are pasted into a shell: each with its arguments. */
     private List<List<String>> typed(Path page, String... shell) throws Exception {
-        Program.assumeInstalled(shell[0]);
+        Tools.require(shell[0]);
         Path home = Files.createDirectory(dir.resolve(page.getFileName() + "-" + shell[0]));
         Path bin = Files.createDirectory(home.resolve("bin"));
         for (String program :
@@ -98,6 +101,7 @@ class ManualIT {
     @ParameterizedTest
     @MethodSource("manual")
     void each_command_works_when_its_turn_comes(Path page) throws Exception {
+        Stream.of("curl", "git", "jq", "openssl", "python3").forEach(Tools::require);
         Path key = Files.writeString(dir.resolve("apollo.key"), "only this server knows it");
         String centers = "clientsOf: [nacos, apollo, spring-cloud-config]\n  apolloKeyFile: " + key
                 + "\n  nacosGrpcPort: " + Ports.free();

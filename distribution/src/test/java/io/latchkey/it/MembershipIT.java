@@ -8,10 +8,12 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.stream.IntStream;
 import org.apache.zookeeper.ZooKeeper;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Ensembles that change while they serve, until nobody is left of those that were there at first. */
+@Tag("e2e")
 class MembershipIT {
     @TempDir
     Path dir;

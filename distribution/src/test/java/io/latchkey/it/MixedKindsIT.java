@@ -25,6 +25,7 @@ import org.apache.curator.framework.recipes.locks.InterProcessSemaphoreV2;
 import org.apache.curator.retry.RetryForever;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.Test;
  * and without our own requests, and Curator, on all of three servers, of which some are killed.
  */
 @OnThreeServers
+@Tag("e2e")
 class MixedKindsIT {
     private static final int CURATORS_SESSION_MS = (int) Patient.SESSION.toMillis();
     /** After this the client that holds one lock and waits for the other is let through. */

@@ -19,10 +19,12 @@ import org.apache.curator.framework.recipes.locks.InterProcessMutex;
 import org.apache.curator.retry.RetryForever;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** One lock, three kinds of clients: ours with and without our own requests, and Curator, on all of three servers. */
 @OnThreeServers
+@Tag("e2e")
 class MixedLocksIT {
     private static final int CURATORS_SESSION_MS = (int) Patient.SESSION.toMillis();
 

@@ -19,11 +19,13 @@ import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The programs that the pages on other languages show do what is said there, and so do the libraries. */
+@Tag("e2e")
 class OtherLanguagesIT {
     /** Its third is the time between two signs of life. */
     private static final int SESSION_SECONDS = 6;

@@ -1,7 +1,5 @@
 package io.latchkey.it;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-
 import io.latchkey.samples.Samples;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -117,14 +115,6 @@ final class Program implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-    }
-
-    /** Leaves a test out, and says why, where this is not on the path. */
-    static void assumeInstalled(String program) {
-        assumeTrue(
-                Stream.of(System.getenv("PATH").split(":"))
-                        .anyMatch(folder -> Files.isExecutable(Path.of(folder, program))),
-                program + " is not installed");
     }
 
     static String java() {

@@ -17,6 +17,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The Java client as others get it: deployed from a clone by the command that the README gives, and then a dependency
  * of applications that know nothing of this project.
  */
+@Tag("e2e")
 class PublishedClientIT {
     private static final Duration BUILD = Duration.ofMinutes(30);
 

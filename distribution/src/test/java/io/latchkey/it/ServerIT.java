@@ -11,10 +11,12 @@ import java.util.SortedMap;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code latchkey server} with files of both kinds. */
+@Tag("e2e")
 class ServerIT {
     @TempDir
     Path dir;

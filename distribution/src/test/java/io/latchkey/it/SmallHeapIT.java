@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Servers with little heap, and more data than it has room for. They refuse the data before their memory ends, and what
  * they have accepted, they start with again.
  */
+@Tag("e2e")
 class SmallHeapIT {
     private static final List<Integer> HEAPS_MIB = List.of(128, 160, 256, 384, 512, 1_024);
 

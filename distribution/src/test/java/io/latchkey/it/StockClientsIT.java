@@ -30,11 +30,13 @@ import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.ZooKeeperMain;
 import org.apache.zookeeper.data.Stat;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What was written for ZooKeeper works as it is: Apache's client, Curator and zkCli, against three nodes. */
 @OnThreeServers
+@Tag("e2e")
 class StockClientsIT {
     private static final long BOUND_SECONDS = Waiting.DEADLINE.toSeconds();
 

@@ -1,14 +1,13 @@
 package io.latchkey.source;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.latchkey.client.testing.Tools;
 import io.latchkey.server.ServerConfig;
 import io.latchkey.server.settings.Setting;
 import io.latchkey.server.settings.Settings;
 import io.latchkey.server.settings.SettingsLoader;
 import io.vertx.core.json.JsonObject;
-import java.io.File;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,10 +42,7 @@ class KubernetesTest {
 
     /** As {@code kubectl} puts them together for somebody who has a kustomization of his own. */
     private static Manifests kustomized(String servers, String components) throws Exception {
-        assumeTrue(
-                Arrays.stream(System.getenv("PATH").split(File.pathSeparator))
-                        .anyMatch(folder -> Files.isExecutable(Path.of(folder, "kubectl"))),
-                "needs kubectl");
+        Tools.require("kubectl");
         Path mine = Files.createDirectories(Path.of("target", "kubernetes-" + servers + components.length()));
         String list = components.isEmpty()
                 ? "[]"
@@ -139,6 +136,7 @@ class KubernetesTest {
 
     @ParameterizedTest
     @CsvSource({"one, '', 1", "three, '', 3", "three, tls http, 3"})
+    @Tag("e2e")
     void what_kubectl_makes_of_them_fits(String servers, String components, int count) throws Exception {
         Manifests manifests = kustomized(servers, components);
         assertNamesFit(manifests);

@@ -2,6 +2,7 @@ package io.latchkey.source;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.latchkey.client.testing.Tools;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -12,10 +13,12 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code bin/release}, with a stub in Maven's place, which would take some minutes. */
+@Tag("e2e")
 class ReleaseTest {
     private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
 
@@ -85,6 +88,7 @@ class ReleaseTest {
 
     @Test
     void two_clones_make_the_same_files_which_name_version_and_address() throws Exception {
+        Stream.of("git", "python3").forEach(Tools::require);
         assertThat(Files.writeString(dir.resolve("mvn"), MAVEN).toFile().setExecutable(true))
                 .isTrue();
         for (String file : COMMITTED) {

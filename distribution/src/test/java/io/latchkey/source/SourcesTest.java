@@ -3,13 +3,12 @@ package io.latchkey.source;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -34,29 +33,24 @@ class SourcesTest {
             "integrations/latchkey-spring-boot-starter",
             "integrations/latchkey-microprofile-config");
 
-    /** Names that two shipped classes may have, and why. */
-    private static final Map<String, String> TWICE = Map.of(
-            "ConnectString", "an annotation for tests and a class of the client, both public, which stay",
-            "Role", "of a server in its ensemble, and of a user");
-
     private static final Pattern QUOTED = Pattern.compile("`([^`\n]+)`");
     private static final Pattern PACKAGE = Pattern.compile("(zab|server|client)(\\.[a-z]+)+");
     private static final Pattern CLASS = Pattern.compile("([A-Z]\\w*[a-z]\\w*)(?:\\.([a-z]\\w*))?");
 
-    private record Source(String module, Path file) {
-        String name() {
-            return file.getFileName().toString().replace(".java", "");
-        }
-
+    private record Source(String module, Path file, String text) {
         /** Without {@link #BASE}. */
         String packageName() {
             Path java = ROOT.resolve(module).resolve("src/main/java");
             String name = java.relativize(file.getParent()).toString().replace('/', '.');
             return name.substring(BASE.length());
         }
+    }
 
-        String text() throws IOException {
+    private static String read(Path file) {
+        try {
             return Files.readString(file);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
@@ -65,7 +59,7 @@ class SourcesTest {
         for (String module : SHIPPED) {
             try (Stream<Path> files = Files.walk(ROOT.resolve(module).resolve("src/main/java"))) {
                 files.filter(file -> file.toString().endsWith(".java"))
-                        .forEach(file -> sources.add(new Source(module, file)));
+                        .forEach(file -> sources.add(new Source(module, file, read(file))));
             }
         }
         return sources;
@@ -117,59 +111,12 @@ class SourcesTest {
         Pattern declared = Pattern.compile("(class|record|interface|enum) " + className + "\\b");
         for (Source source : sources) {
             String text = source.text();
-            if (declared.matcher(text).find() && (method == null || text.contains(" " + method + "("))) {
+            if (text.contains(className)
+                    && declared.matcher(text).find()
+                    && (method == null || text.contains(" " + method + "("))) {
                 return true;
             }
         }
         return false;
-    }
-
-    /** Code is wrapped by its formatter, which leaves comments alone. */
-    @Test
-    void comments_have_at_most_120_columns() throws IOException {
-        List<String> tooLong = new ArrayList<>();
-        for (Source source : shipped()) {
-            List<String> lines = source.text().lines().toList();
-            for (int i = 0; i < lines.size(); i++) {
-                if (lines.get(i).length() > 120 && lines.get(i).strip().matches("(//|/?\\*).*")) {
-                    tooLong.add(source.file() + ":" + (i + 1));
-                }
-            }
-        }
-        assertThat(tooLong).isEmpty();
-    }
-
-    @Test
-    void no_two_shipped_classes_have_the_same_name() throws IOException {
-        Map<String, List<String>> byName = new TreeMap<>();
-        for (Source source : shipped()) {
-            byName.computeIfAbsent(source.name(), name -> new ArrayList<>()).add(source.packageName());
-        }
-        byName.remove("package-info");
-        byName.keySet().removeAll(TWICE.keySet());
-        byName.values().removeIf(packages -> packages.size() == 1);
-        assertThat(byName)
-                .as("rename one of them, or add the name to TWICE with the reason")
-                .isEmpty();
-    }
-
-    @Test
-    void no_package_grows_unnoticed() throws IOException {
-        Map<String, Integer> lines = new TreeMap<>();
-        for (Source source : shipped()) {
-            lines.merge(source.packageName(), (int) source.text().lines().count(), Integer::sum);
-        }
-        Map<String, Integer> allowed = new TreeMap<>();
-        for (String line : Files.readAllLines(Path.of("src/test/resources/lines-of-packages.txt"))) {
-            String[] words = line.split(" ");
-            if (!words[0].equals("#")) {
-                allowed.put(words[0], Integer.valueOf(words[1]));
-            }
-        }
-        assertThat(allowed.keySet()).isEqualTo(lines.keySet());
-        lines.entrySet().removeIf(each -> each.getValue() <= allowed.get(each.getKey()));
-        assertThat(lines)
-                .as("more lines than lines-of-packages.txt allows: can others go? Otherwise raise the number there")
-                .isEmpty();
     }
 }

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What the audit trail keeps. */
+@Tag("e2e")
 class AuditRuleTest {
     private static final int KEPT = 3;
     private static final Caller ED = new Provenance("ed", "192.0.2.7", Provenance.HTTP).caller();

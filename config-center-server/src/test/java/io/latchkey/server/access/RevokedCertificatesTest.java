@@ -23,10 +23,12 @@ import java.util.Map;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A port that reads lists of revoked certificates, and clients with real ones. */
+@Tag("e2e")
 class RevokedCertificatesTest {
     private static final Instant TOMORROW = Instant.now().plus(1, ChronoUnit.DAYS);
 

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tokens that were made with other tokens, and how many there may be. */
+@Tag("e2e")
 class TokenFamiliesTest {
     private static final long NOW_MS = 1_000_000;
     private static final OverdueSignIns.Limits NEVER = new OverdueSignIns.Limits(0, 0);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * transactions, or all start anew from a backup. All of it in an order that a number decides, so that each finding can
  * be repeated.
  */
+@Tag("e2e")
 class FeedScheduleTest {
     private static final int SCHEDULES = 400;
     private static final int STEPS = 250;

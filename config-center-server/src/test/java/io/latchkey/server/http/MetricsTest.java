@@ -1,12 +1,12 @@
 package io.latchkey.server.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.latchkey.client.AcquireOptions;
 import io.latchkey.client.LockClient;
 import io.latchkey.client.LockLease;
 import io.latchkey.client.testing.LogOfClass;
+import io.latchkey.client.testing.Tools;
 import io.latchkey.client.testing.Waiting;
 import io.latchkey.server.ops.MetricText;
 import io.latchkey.server.settings.Settings;
@@ -15,7 +15,6 @@ import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.CreateMode;
 import io.latchkey.zab.tree.Request;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
-import java.io.File;
 import java.io.OutputStream;
 import java.net.Socket;
 import java.net.http.HttpResponse;
@@ -23,7 +22,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -35,9 +33,9 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The metrics, read as strictly as Prometheus reads them. */
@@ -228,18 +226,10 @@ class MetricsTest {
                 .allMatch(listed::contains);
     }
 
-    /** {@code bin/test} fetches it. */
     @Test
+    @Tag("e2e")
     void prometheus_own_tool_finds_no_fault_and_the_alerts_come_when_they_should() throws Exception {
-        String tool = Stream.concat(
-                        Stream.of("../target"),
-                        Arrays.stream(System.getenv("PATH").split(File.pathSeparator)))
-                .map(folder -> Path.of(folder, "promtool").toAbsolutePath())
-                .filter(Files::isExecutable)
-                .findFirst()
-                .map(String::valueOf)
-                .orElse("");
-        assumeFalse(tool.isEmpty(), "no promtool: it is in Debian's package prometheus");
+        String tool = Tools.require("promtool").toString();
         String text = server.get("/metrics").body();
         promtool(tool + " check metrics", text);
         promtool(tool + " check rules ../distribution/monitoring/alerts.yaml", "");

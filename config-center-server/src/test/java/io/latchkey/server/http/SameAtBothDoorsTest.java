@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Test;
  * random rights asks both.
  */
 @Tag("access-24")
+@Tag("e2e")
 class SameAtBothDoorsTest extends WithUsers {
     private static final int PEOPLE = 60;
     private static final String REFUSED = "refused";

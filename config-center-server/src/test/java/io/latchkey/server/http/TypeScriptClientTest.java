@@ -1,8 +1,8 @@
 package io.latchkey.server.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.latchkey.client.testing.Tools;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -44,10 +45,7 @@ class TypeScriptClientTest {
 
     /** Copies what stands beside the program, and fetches the tools unless they are there. */
     private static void prepare() throws Exception {
-        assumeTrue(
-                Stream.of(System.getenv("PATH").split(":"))
-                        .anyMatch(folder -> Files.isExecutable(Path.of(folder, "npm"))),
-                "npm is not installed");
+        Tools.require("npm");
         Files.createDirectories(HOME);
         Path lock = HOME.resolve("package-lock.json");
         boolean fetched = Files.isDirectory(TOOLS)
@@ -70,7 +68,7 @@ class TypeScriptClientTest {
             if (ended.exitCode() != 0) {
                 Files.delete(lock);
             }
-            assumeTrue(ended.exitCode() == 0, "npm cannot fetch the tools: " + ended.said());
+            assertThat(ended.exitCode()).as(ended.said()).isZero();
         }
     }
 
@@ -83,6 +81,7 @@ class TypeScriptClientTest {
     }
 
     @Test
+    @Tag("e2e")
     void it_compiles_and_works_with_a_call_of_every_operation() throws Exception {
         prepare();
         install(Path.of("..", "integrations", "node"));

@@ -1,4 +1,5 @@
 
+# shellcheck shell=bash
 # Namespaces and keys come from the servers. Nothing here expands them, since a key may have any name.
 function _latchkey_complete() {
   local word=${COMP_WORDS[COMP_CWORD]} name of=""

@@ -12,10 +12,12 @@ import io.latchkey.it.Waiting;
 import java.nio.charset.StandardCharsets;
 import java.util.stream.IntStream;
 import org.apache.zookeeper.ZooKeeper;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
 
 /** See the cluster, change configuration and see changes arrive, in Chromium. */
+@Tag("e2e")
 class AdminUiIT extends WithBrowser {
     AdminUiIT() {
         super(3, "adminKeyRequired: false");

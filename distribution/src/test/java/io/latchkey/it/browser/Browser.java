@@ -3,6 +3,7 @@ package io.latchkey.it.browser;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.client.testing.Ports;
+import io.latchkey.client.testing.Tools;
 import io.latchkey.it.Waiting;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -36,8 +37,6 @@ import org.openqa.selenium.support.ui.WebDriverWait;
 /** Chromium without a window, and what people do with it. */
 public final class Browser implements AutoCloseable {
     private static final Path SCREENSHOTS = Path.of("target", "screenshots");
-    private static final Path DRIVER = Path.of("/usr/bin/chromedriver");
-    private static final Path WITH_WINDOWS = Path.of("/usr/bin/chromium");
     /** Chromium as it is built for tests. The script of that name on the PATH leaves it running when it is ended. */
     private static final Path WITHOUT_WINDOWS = Path.of("/usr/lib/chromium/chromium-headless-shell");
 
@@ -64,19 +63,15 @@ public final class Browser implements AutoCloseable {
 
     /** One without a window. */
     public Browser() {
-        this(Files.exists(WITHOUT_WINDOWS) ? WITHOUT_WINDOWS : WITH_WINDOWS);
+        this(Files.exists(WITHOUT_WINDOWS) ? WITHOUT_WINDOWS : Tools.require("chromium"));
     }
 
     /** One that shows a single tab at a time, as people's do. */
     static Browser withWindows() {
-        return new Browser(WITH_WINDOWS);
+        return new Browser(Tools.require("chromium"));
     }
 
     private Browser(Path chromium) {
-        if (!Files.exists(DRIVER) || !Files.exists(chromium)) {
-            throw new IllegalStateException("the browser tests need " + chromium + " and " + DRIVER
-                    + ": apt-get install chromium-headless-shell chromium-driver fonts-noto-cjk");
-        }
         LoggingPreferences console = new LoggingPreferences();
         console.enable(LogType.BROWSER, Level.ALL);
         ChromeOptions options = new ChromeOptions();
@@ -98,7 +93,7 @@ public final class Browser implements AutoCloseable {
         options.setExperimentalOption("prefs", Map.of("intl.accept_languages", "en-US,en"));
         options.setCapability("goog:loggingPrefs", console);
         ChromeDriverService service = new ChromeDriverService.Builder()
-                .usingDriverExecutable(DRIVER.toFile())
+                .usingDriverExecutable(Tools.require("chromedriver").toFile())
                 .usingPort(Ports.free()) // its own choice may be an outgoing connection's by the time the driver runs
                 .withTimeout(PATIENCE)
                 .build();

@@ -12,12 +12,14 @@ import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.openqa.selenium.Keys;
 
 /** Several people change configuration at once, and nobody's change is lost. */
+@Tag("e2e")
 class EditingIT extends WithBrowser {
     private static final int TABS = 7;
     private static final int MANY = 2_000;

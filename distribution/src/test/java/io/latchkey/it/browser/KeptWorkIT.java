@@ -9,9 +9,11 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What somebody writes goes where the page says, is not lost, and what he looks for is found. */
+@Tag("e2e")
 class KeptWorkIT extends WithBrowser {
     KeptWorkIT() {
         super(1, "");

@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.latchkey.it.Cluster;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
 
 /** Staging is a cluster of its own, with users. */
+@Tag("e2e")
 class OtherClustersIT {
     private static final String PASSWORD = "correct horse";
 

@@ -12,10 +12,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
 
 /** Each page can be used by everybody, on any screen, and loads what it needs. */
+@Tag("e2e")
 class PagesIT extends WithBrowser {
     private static final String FIELD = "dialog input[type=password]";
     private static final List<String> PAGES = List.of(

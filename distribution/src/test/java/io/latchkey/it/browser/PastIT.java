@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
 
 /** Somebody asks what was at three, and goes back to it. */
+@Tag("e2e")
 class PastIT extends WithBrowser {
     PastIT() {
         super(1, "");

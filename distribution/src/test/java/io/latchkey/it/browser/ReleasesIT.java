@@ -16,10 +16,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
 
 /** What an editor does who changes something for real applications, on three servers. */
+@Tag("e2e")
 class ReleasesIT extends WithBrowser {
     private static final Duration LONG = Duration.ofMinutes(2);
     private static final int INSTANCES = 10;

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
@@ -21,6 +22,7 @@ import org.openqa.selenium.Keys;
  * The ten minutes of {@code docs/run/security.md}: its own commands, typed at a terminal with the program that people
  * download, open three servers for a team. Only places are others.
  */
+@Tag("e2e")
 class SecurityPageIT {
     private static final String PASSWORD = "correct horse";
     private static final int SERVERS = 3;

@@ -17,10 +17,12 @@ import java.util.List;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
 
 /** People sign in to the admin UI, and see what they may see. */
+@Tag("e2e")
 class SignInIT extends WithBrowser {
     private static final String PASSWORD = "correct horse";
     private static final String DOOR = ".door";

@@ -13,10 +13,12 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
 
 /** What an editor of production does in an incident, one thing after the other. */
+@Tag("e2e")
 class WholeJobIT extends WithBrowser {
     private static final Duration LONG = Duration.ofMinutes(2);
     private static final int INSTANCES = 10;

@@ -9,9 +9,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Nobody has to open a module of the JDK, or to have a journal library. */
+@Tag("e2e")
 class NoFlagsTest {
     private static final String FLAGS = "--add-(opens|exports|modules|reads)=?.*|--patch-module.*|--illegal-access.*";
     /** What Vert.x prints of a thread that a busy machine lets wait; it says nothing of flags. */

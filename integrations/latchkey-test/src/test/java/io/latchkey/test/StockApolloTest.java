@@ -21,10 +21,12 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An application with the Java client of Apollo, which knows nothing of Latchkey and signs its requests. */
+@Tag("e2e")
 class StockApolloTest {
     private static final String PASSWORD = "correct horse";
 

@@ -19,6 +19,7 @@ import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.client.ZKClientConfig;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.BootstrapRegistry.InstanceSupplier;
 import org.springframework.boot.SpringApplication;
@@ -34,6 +35,7 @@ import org.springframework.context.event.EventListener;
  * Applications with Spring Cloud Zookeeper Config and curator-x-discovery, which know nothing of Latchkey. They sign in
  * as Curator does it, and connect by TLS.
  */
+@Tag("e2e")
 class StockConfigTest {
     private static final Path TLS = Path.of("src/test/tls");
     private static final String PASSWORD = "correct horse";

@@ -13,9 +13,11 @@ import org.apache.curator.x.discovery.ServiceDiscoveryBuilder;
 import org.apache.curator.x.discovery.ServiceInstance;
 import org.apache.curator.x.discovery.ServiceProvider;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Applications that find each other by curator-x-discovery, and know nothing of Latchkey. */
+@Tag("e2e")
 class StockDiscoveryTest {
     private static CuratorFramework client(LatchkeyServer server, String line) {
         CuratorFramework client = CuratorFrameworkFactory.newClient(server.connectString(line), new RetryOneTime(100));

@@ -9,10 +9,12 @@ import java.util.HexFormat;
 import java.util.Properties;
 import java.util.concurrent.BlockingQueue;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 
 /** An application with the Java client of Nacos replaces a value if nobody else has; version 1.4 can't do that. */
+@Tag("e2e")
 class StockNacosConditionTest {
     private static String md5(String value) throws Exception {
         return HexFormat.of()

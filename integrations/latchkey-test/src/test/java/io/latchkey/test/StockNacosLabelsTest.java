@@ -12,10 +12,12 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.util.Properties;
 import java.util.concurrent.BlockingQueue;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 
 /** Applications with the Java client of Nacos get gray releases by their labels; version 1.4 has none. */
+@Tag("e2e")
 class StockNacosLabelsTest {
     private static boolean hasLabels() {
         try {

@@ -16,12 +16,14 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * An application with the Java client of Nacos, which knows nothing of Latchkey. The build runs it with clients 1.4,
  * 2.5 and 3.0, each in a process of its own.
  */
+@Tag("e2e")
 class StockNacosTest {
     static final String GROUP = "DEFAULT_GROUP";
     private static final String PASSWORD = "correct horse";

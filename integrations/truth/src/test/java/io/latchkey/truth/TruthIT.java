@@ -28,6 +28,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Real applications tell by files of theirs which values they use, while releases, gray releases, refusals, restarts,
  * freezes and deaths happen at random. What servers, commands, metrics and the admin UI say of them has to be the same.
  */
+@Tag("e2e")
 class TruthIT {
     private static final long SETTLED_SECONDS_MAX = 60;
     private static final int PROGRESS_STEPS = 100;

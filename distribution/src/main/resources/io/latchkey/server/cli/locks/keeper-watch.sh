@@ -1,8 +1,9 @@
-# Reads the number of a process, and ends it and all that it has started when standard input ends without another word.
-# $1: seconds until they are killed.
+# shellcheck shell=sh disable=SC2046,SC2086 # PID lists are split on purpose
+# Reads a PID from standard input. If the input then closes without another line, terminates that process and its descendants.
+# $1: grace period before SIGKILL, in seconds.
 trap '' INT TERM HUP QUIT
 read -r pid && [ "$pid" != over ] || exit
-read -r word && exit
+read -r _ && exit
 
 # The number of each process and of its parent: by the kernel's own list, since ps may not be installed; macOS has ps alone.
 processes() {

@@ -23,10 +23,12 @@ import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The client port is shut to strangers in one step, and opened again, while stock clients are connected to each server. */
+@Tag("e2e")
 class ClientPortTest {
     private static final String KEY = "the administrator's own key";
     private static final String PASSWORD = "correct horse";

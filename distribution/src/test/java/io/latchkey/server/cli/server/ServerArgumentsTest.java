@@ -22,6 +22,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
 
 /** The short way to read a server's command line against the one that knows everything. */
+@Tag("e2e")
 class ServerArgumentsTest {
     private static final List<String> NAMES = List.of(
             "-c",

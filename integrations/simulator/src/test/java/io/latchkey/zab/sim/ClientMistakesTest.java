@@ -2,10 +2,12 @@ package io.latchkey.zab.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The simulator finds mistakes in the client that applications have, each made in its source. */
+@Tag("e2e")
 class ClientMistakesTest {
     /** Runs before the seed that is known to find the mistake: it is found, not merely replayed. */
     private static final int SEEDS_BEFORE = 1;

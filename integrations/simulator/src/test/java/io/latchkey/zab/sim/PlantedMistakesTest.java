@@ -6,11 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.latchkey.zab.core.Message;
 import io.latchkey.zab.sim.MistakeHunt.Kill;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The simulator finds what it is there to find: each known mistake, made on purpose, and soon. */
+@Tag("e2e")
 class PlantedMistakesTest {
     /** Runs before the seed that is known to find the mistake: it is found, not merely replayed. */
     private static final int SEEDS_BEFORE = 2;

@@ -43,6 +43,7 @@ import org.apache.zookeeper.data.Id;
 import org.apache.zookeeper.data.Stat;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -50,6 +51,7 @@ import org.junit.jupiter.api.io.TempDir;
  * From a real ZooKeeper to a server of ours, both at work. Ours has users, lets in only those who sign in, and is copied
  * to by TLS.
  */
+@Tag("e2e")
 class LiveImportTest {
     private static final Path TLS = Path.of("../latchkey-test/src/test/tls");
     private static final String JOE = "joe:secret";

@@ -1,0 +1,22 @@
+# shellcheck shell=bash
+# Environment shared by bin/test and bin/lint. The caller sets $home to the project root.
+
+fail() {
+  echo "${0##*/}: $1" >&2
+  exit 1
+}
+
+java=${JAVA_HOME:+$JAVA_HOME/bin/}java
+command -v "$java" >/dev/null || fail "$java not found; install JDK 17 or later, or correct JAVA_HOME"
+command -v mvn >/dev/null || fail "mvn not found; install Maven 3.8 or later"
+cd "${home:?}" || exit
+mkdir -p target
+
+# Maven does not run long enough for the optimizing JIT compiler to pay off. Without it, the JVM reserves only 48 MB for
+# compiled code, which Error Prone exhausts.
+export MAVEN_OPTS="-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC
+  -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages ${MAVEN_OPTS:-}"
+
+# Tools that '.ci/tools install' unpacks instead of installing system-wide.
+export PATH="$PATH:$home/target/tools/bin"
+export PYTHONPATH="$home/target/tools/python${PYTHONPATH:+:$PYTHONPATH}"
