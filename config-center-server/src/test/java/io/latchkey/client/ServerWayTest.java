@@ -275,6 +275,9 @@ class ServerWayTest {
                 var unused = waiting.thenAccept(LockLease::close);
             }
         }
+        // The queue can be empty while the client's last request is still in flight, so wait for the client first.
+        get(client.lock("elsewhere").inspectAsync());
+        until("the client has no entry", () -> client.core.session().followedCount() == 0);
         other.lock("door").acquire().close();
         until("nobody in the queue", () -> bench.queued("door") == 0);
         assertUses(client, 0, 0);
