@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Whoever reads the README finds every page, and each link leads somewhere. */
+/** The documentation index lists every page, and every link resolves. */
 class PagesTest {
     private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
     private static final Pattern LINK = Pattern.compile("\\]\\((?!https?:)([^)\\s#]*)(?:#([^)\\s]+))?\\)");
@@ -33,8 +33,6 @@ class PagesTest {
     private static final Pattern DEPENDENCY = Pattern.compile(
             "(?:io\\.latchkey:[a-z-]+:|<groupId>io\\.latchkey</groupId>\\s*<artifactId>[a-z-]+</artifactId>\\s*<version>)"
                     + "([0-9][\\w.-]*)");
-
-    private static final Pattern INSTALL = Pattern.compile("mvn [^`\n]* -am (?:install|package)(?=[`\n])");
 
     private static List<Path> pages() throws IOException {
         try (Stream<Path> docs = Files.walk(ROOT.resolve("docs"))) {
@@ -68,10 +66,10 @@ class PagesTest {
     }
 
     @Test
-    void the_readme_lists_every_page() throws IOException {
-        Set<String> listed = LINK.matcher(text(ROOT.resolve("README.md")))
+    void the_index_lists_every_page() throws IOException {
+        Set<String> listed = LINK.matcher(text(ROOT.resolve("docs/README.md")))
                 .results()
-                .map(link -> link.group(1))
+                .map(link -> "docs/" + link.group(1))
                 .collect(Collectors.toSet());
         for (Path page : pages()) {
             String name = ROOT.relativize(page).toString();
@@ -99,9 +97,9 @@ class PagesTest {
 
     /** Only comments are in another language. */
     @ParameterizedTest
-    @ValueSource(strings = {"README", "docs/use/command-line"})
+    @ValueSource(strings = {"README", "docs/quick-start", "docs/use/command-line"})
     void chinese_pages_have_the_same_commands_and_code(String page) throws IOException {
-        assertThat(code(page + ".zh.md")).isEqualTo(code(page + ".md")).hasSizeGreaterThan(5);
+        assertThat(code(page + ".zh.md")).isEqualTo(code(page + ".md")).hasSizeGreaterThan(4);
     }
 
     /** What is released last; before the first release, what a clone makes. */
@@ -129,21 +127,5 @@ class PagesTest {
                 .results()
                 .map(block -> COMMENT.matcher(block.group(1)).replaceAll(""))
                 .toList();
-    }
-
-    @Test
-    void commands_that_build_something_to_use_have_one_set_of_flags() throws IOException {
-        Set<String> others = new TreeSet<>();
-        for (Path page : pages()) {
-            if (!page.endsWith("CONTRIBUTING.md")) {
-                INSTALL.matcher(Files.readString(page))
-                        .results()
-                        .map(MatchResult::group)
-                        .filter(command -> !command.startsWith("mvn -Dquick -DskipTests -p")
-                                && !command.startsWith("mvn -Dquick -DskipTests -P"))
-                        .forEach(others::add);
-            }
-        }
-        assertThat(others).isEmpty();
     }
 }

@@ -2,24 +2,28 @@ package io.latchkey.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.latchkey.client.testing.Tools;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The four programs with which the README begins, as pasted. */
-class ReadmeCommandsIT {
-    private static final Path README = Path.of("..", "README.md");
+/** Runs the four programs of the quick-start page exactly as a reader would paste them. */
+@Tag("e2e")
+class QuickStartIT {
+    private static final Path PAGE = Path.of("..", "docs", "quick-start.md");
 
     @TempDir
     Path dir;
 
-    /** Each language has the lock in its turn, and a new value while it works. One port of the server is enough. */
+    /** Either port of the server is enough: clients discover the other one. */
     @Test
-    void the_first_programs_take_turns_and_hear_of_changes() throws Exception {
-        Program.assumeInstalled("node");
+    void each_program_holds_the_lock_and_receives_updates() throws Exception {
+        Tools.require("node");
+        Tools.require("python3");
         Files.createSymbolicLink(dir.resolve("bin"), Path.of("bin").toAbsolutePath());
         for (String folder : List.of("distribution", "integrations")) {
             Files.createSymbolicLink(
@@ -27,9 +31,8 @@ class ReadmeCommandsIT {
         }
         try (Cluster cluster = Cluster.started(dir, 1)) {
             Shell shell = new Shell(dir, cluster);
-            List<String> programs = Pages.blocks(README)
-                    .filter(block -> block.contains("report"))
-                    .toList();
+            List<String> programs =
+                    Pages.blocks(PAGE).filter(block -> block.contains("report")).toList();
             assertThat(programs).hasSize(4);
             int workers = 2;
             for (String program : programs) {
@@ -39,10 +42,10 @@ class ReadmeCommandsIT {
                 Map<String, String> server = Map.of("LATCHKEY_SERVER", cluster.server(1));
                 Path said = dir.resolve("program-" + workers);
                 try (Program running = Program.start(said, List.of("bash", "-c", command), server)) {
-                    running.awaitSaid("by " + workers++);
+                    running.awaitSaid("workers: " + workers++);
                     assertThat(shell.here("locks", "report").said()).contains("holds");
                     shell.here("put", "orders/workers", String.valueOf(workers));
-                    running.awaitSaid("by " + workers++);
+                    running.awaitSaid("workers: " + workers++);
                     assertThat(running.awaitEnd()).isZero();
                 }
             }
