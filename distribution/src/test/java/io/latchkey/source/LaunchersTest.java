@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -28,6 +29,25 @@ class LaunchersTest {
         String windows = Files.readString(Path.of("bin/latchkey.cmd"));
         assertThat(options(shell)).isNotEmpty();
         assertThat(options(windows)).containsExactlyElementsOf(options(shell).toList());
+    }
+
+    /** Commands run by {@code latchkey lock} inherit these variables; on Windows, {@code home} is {@code HOME}. */
+    @Test
+    void launchers_assign_only_prefixed_variables() throws IOException {
+        assertThat(assigned("bin/latchkey.cmd", "set \"?(\\w+)=")).allMatch(name -> name.startsWith("_LATCHKEY_"));
+        assertThat(assigned("bin/latchkey", "(?m)(?:^|[ ;])(\\w+)="))
+                .allMatch(name ->
+                        name.matches("lk_.*|LATCHKEY_PROGRAM|LC_ALL|disable")); // "disable" is a shellcheck directive
+    }
+
+    private static List<String> assigned(String launcher, String assignment) throws IOException {
+        List<String> names = Pattern.compile(assignment)
+                .matcher(Files.readString(Path.of(launcher)))
+                .results()
+                .map(match -> match.group(1))
+                .toList();
+        assertThat(names).isNotEmpty();
+        return names;
     }
 
     /** With others, cmd does not find all labels. */
