@@ -91,7 +91,7 @@ http:
   #tlsRevoked: /etc/latchkey/clients.crl
   # true: passwords and values may pass the network in clear text.
   #insecure: false
-  # Browsers that came by TLS never come without it again, to no port of this host (HSTS); 0: as they like.
+  # HSTS max-age in seconds, which applies to every port of the host. 0 clears the policy in browsers.
   #strictTransportSeconds: 31536000
   # Proxies, by address or network, that are believed about whom they pass on (X-Forwarded-For, X-Forwarded-Proto).
   #proxies: [10.0.0.5, 192.168.0.0/16]

@@ -328,7 +328,8 @@ final class ApiRouter {
                     .putHeader("Referrer-Policy", "no-referrer")
                     .putHeader("Cross-Origin-Resource-Policy", "same-origin")
                     .putHeader("Cache-Control", "no-store");
-            if (strictSeconds > 0 && proxies.encrypted(context.request())) {
+            // max-age=0 must be sent too: omitting the header leaves the policy in force (RFC 6797, section 6.1.1).
+            if (proxies.encrypted(context.request())) {
                 context.response().putHeader("Strict-Transport-Security", "max-age=" + strictSeconds);
             }
             Problem problem = problem(context.request());

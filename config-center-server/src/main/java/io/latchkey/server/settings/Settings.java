@@ -198,8 +198,7 @@ public final class Settings {
             "http.strictTransportSeconds",
             Kind.small(0, Integer.MAX_VALUE),
             "31536000",
-            "for how long browsers that came by TLS never come without it again, to no port of that host (HSTS);"
-                    + " 0: as they like");
+            "HSTS max-age in seconds, which applies to every port of the host; 0 clears the policy in browsers");
     public static final Setting<Integer> HTTP_SIGN_IN_IDLE_MS = setting(
             "http.signInIdleMs",
             Kind.small(0, DAY_MS),

@@ -49,7 +49,7 @@ class HttpByTlsTest {
         TestCertificate robots = TestCertificate.make(dir, "robot", "dns:robot"); // a client, its own authority
         Map<Setting<?>, String> settings = new HashMap<>(certificate.forHttp());
         settings.put(Settings.HTTP_TLS_AUTHORITY.file(), robots.certificate().toString());
-        settings.put(Settings.HTTP_STRICT_SECONDS, "60");
+        settings.put(Settings.HTTP_STRICT_SECONDS, "0");
         try (Served secure = new Served(settings)) {
             HttpClient client = HttpClient.newBuilder()
                     .sslContext(Authorities.trusting(certificate.certificate(), robots.inPem()))
@@ -60,7 +60,7 @@ class HttpByTlsTest {
             HttpResponse<InputStream> stream = client.send(open, BodyHandlers.ofInputStream());
             assertThat(stream.version()).isEqualTo(HttpClient.Version.HTTP_2);
             assertThat(stream.statusCode()).isEqualTo(200);
-            assertThat(stream.headers().firstValue("Strict-Transport-Security")).hasValue("max-age=60");
+            assertThat(stream.headers().firstValue("Strict-Transport-Security")).hasValue("max-age=0");
             stream.body().close();
             Instant ends = PortTls.load(new PortTls.Config(certificate.inPem(), null, ClientAuth.NONE))
                     .expires();

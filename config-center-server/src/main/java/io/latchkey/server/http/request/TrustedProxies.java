@@ -7,6 +7,8 @@ import io.vertx.core.http.HttpServerRequest;
 import java.net.InetSocketAddress;
 import java.util.Collection;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Proxies that tell truly how and from where they were called. Everybody can send such headers, so they count from
@@ -17,6 +19,7 @@ public record TrustedProxies(List<IpSubnetFilterRule> networks) {
 
     private static final String SENDER = "X-Forwarded-For";
     private static final String SCHEME = "X-Forwarded-Proto";
+    private static final Pattern HOST_AND_PORT = Pattern.compile("(?:\\[([^]]+)]|([\\d.]+))(?::\\d{1,5})?");
     private static final int BITS_V4 = 32;
     private static final int BITS_V6 = 128;
 
@@ -50,18 +53,28 @@ public record TrustedProxies(List<IpSubnetFilterRule> networks) {
     }
 
     /**
-     * Where a request comes from: the first address, seen from here, that is not a trusted proxy's.
+     * Returns the client's address: the nearest hop that is not a trusted proxy.
      *
-     * @param address the socket's
-     * @param told the headers; each proxy adds at their end where it was called from
+     * @param address the socket's remote address
+     * @param headers the X-Forwarded-For headers; each proxy appends the address of its own peer
      */
-    public String sender(String address, List<String> told) {
+    public String sender(String address, List<String> headers) {
         String sender = address;
-        String[] before = String.join(",", told).split(",", -1);
-        for (int i = before.length - 1; i >= 0 && trusts(sender) && isAddress(before[i].strip()); i--) {
-            sender = before[i].strip();
+        String[] hops = String.join(",", headers).split(",", -1);
+        for (int i = hops.length - 1; i >= 0 && trusts(sender); i--) {
+            String hop = withoutPort(hops[i].strip());
+            if (!isAddress(hop)) {
+                break;
+            }
+            sender = hop;
         }
         return sender;
+    }
+
+    /** Some proxies write {@code 203.0.113.7:51234} or {@code [2001:db8::9]:51234}. */
+    private static String withoutPort(String hop) {
+        Matcher parts = HOST_AND_PORT.matcher(hop);
+        return !parts.matches() ? hop : parts.group(1) != null ? parts.group(1) : parts.group(2);
     }
 
     /** Whether whoever calls uses TLS, if only as far as a trusted proxy. */
