@@ -3,6 +3,7 @@ package io.latchkey.server.access;
 import io.latchkey.server.config.Authorship;
 import io.latchkey.zab.tree.Caller;
 import io.latchkey.zab.tree.Id;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -45,14 +46,17 @@ public record Provenance(String who, String door, Origin origin) {
 
     /** A caller to whom no ACL applies. The server has checked the rights before. */
     public Caller caller() {
-        return new Caller(
-                List.of(
-                        new Id(USER, who),
-                        new Id(FROM, address()),
-                        new Id(DOOR, door),
-                        new Id(WAY, origin.way()),
-                        new Id(SAYS, origin.saysInShort())),
-                true);
+        return addOrigin(new Caller(List.of(new Id(USER, who)), true));
+    }
+
+    /** Adds the request's origin for the audit log, without changing what the caller is permitted to do. */
+    public Caller addOrigin(Caller caller) {
+        List<Id> ids = new ArrayList<>(caller.ids());
+        ids.add(new Id(FROM, address()));
+        ids.add(new Id(DOOR, door));
+        ids.add(new Id(WAY, origin.way()));
+        ids.add(new Id(SAYS, origin.saysInShort()));
+        return new Caller(List.copyOf(ids), caller.trusted());
     }
 
     public static Provenance of(Caller caller) {
@@ -64,7 +68,7 @@ public record Provenance(String who, String door, Origin origin) {
         String door = find(caller, DOOR, CLIENT_PORT);
         boolean client = door.equals(CLIENT_PORT);
         return new Provenance(
-                who,
+                who.isEmpty() ? Identity.ADMIN_KEY.toString() : who, // the only identity without a name
                 door,
                 new Origin(
                         find(caller, FROM, find(caller, IP, "")),

@@ -225,15 +225,16 @@ public record TreeRoutes(HttpLoop loop) {
         submit(request, path, steps.size() == 1 ? steps.get(0) : new Request.Multi(steps), Reply.noContent());
     }
 
-    /** As a client that has signed in like this visitor: ACLs count, and what the servers keep for themselves stays. */
+    /** An untrusted caller with the visitor's identity, so that ACLs apply and system znodes stay protected. */
     static Caller client(Visitor visitor) {
         Caller nobody = new Caller(List.of(new Id("ip", visitor.address())), false);
-        return visitor.isSignedIn() ? ClientRights.signedIn(nobody, visitor.who()) : nobody;
+        return visitor.provenance()
+                .addOrigin(visitor.isSignedIn() ? ClientRights.signedIn(nobody, visitor.who()) : nobody);
     }
 
     private void submit(ApiRequest request, String path, Request change, Reply done) {
         loop.serving();
-        request.answer(loop.submit(new Submission(0, 0, client(request.visitor()), null, change))
+        request.answer(loop.submit(new Submission(0, 0, client(request.visitor()), request.note(0), change))
                 .map(committed -> {
                     ErrorCode error = committed.result().error();
                     if (error != ErrorCode.OK) {

@@ -82,7 +82,7 @@ public record Visitor(Proof proof, AccessRights rights, Origin origin) {
      * know such a caller.
      */
     public Caller caller() {
-        return isSignedIn() ? provenance().caller() : Caller.SERVER;
+        return rights.isOpen() ? Caller.SERVER : provenance().caller();
     }
 
     public Provenance provenance() {
