@@ -6,7 +6,14 @@ import io.latchkey.client.testing.Ports;
 import io.latchkey.client.testing.Waiting;
 import io.latchkey.server.access.TestCertificate;
 import io.latchkey.server.settings.Settings;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
+import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
+import io.vertx.core.internal.net.NetSocketInternal;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.net.NetServer;
 import io.vertx.core.net.NetServerOptions;
@@ -19,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
@@ -64,12 +72,16 @@ class AuditSyslogTest extends WithAuditTrail {
     }
 
     private NetServer collect() throws Exception {
+        return collect(this::read);
+    }
+
+    private NetServer collect(Handler<NetSocket> connections) throws Exception {
         NetServer server = vertx.createNetServer(new NetServerOptions()
                 .setSsl(true)
                 .setKeyCertOptions(new PemKeyCertOptions()
                         .setCertPath(certificate.certificate().toString())
                         .setKeyPath(certificate.key().toString())));
-        server.connectHandler(this::read);
+        server.connectHandler(connections);
         return Waiting.get(server.listen(port, "127.0.0.1").toCompletionStage());
     }
 
@@ -107,7 +119,8 @@ class AuditSyslogTest extends WithAuditTrail {
 
     /** By whom people ask, and by its metric. */
     private boolean isMissed(boolean missed) {
-        boolean named = send("GET", "/readyz?verbose", "").contains("can't be sent to 127.0.0.1:" + port);
+        boolean named =
+                send("GET", "/readyz?verbose", "").contains("cannot forward the audit log to 127.0.0.1:" + port);
         return named == missed
                 && send("GET", "/metrics", "").contains("latchkey_audit_syslog_failing " + (missed ? 1 : 0));
     }
@@ -127,6 +140,59 @@ class AuditSyslogTest extends WithAuditTrail {
         start();
         change(1);
         awaitAll();
+    }
+
+    @Test
+    void records_that_the_collector_never_read_are_reported_and_sent_again() throws Exception {
+        AtomicBoolean crashing = new AtomicBoolean(true);
+        AtomicInteger crashes = new AtomicInteger();
+        collect(socket -> {
+            if (crashing.get()) {
+                resetAfterHalfClose(socket, crashes);
+            } else {
+                read(socket);
+            }
+        });
+        Nodes.until("a batch is lost", () -> crashes.get() > 0);
+        Nodes.until("the failure is reported", () -> isMissed(true));
+        crashing.set(false);
+        awaitAll();
+        Nodes.until("the alert clears", () -> isMissed(false));
+    }
+
+    /** Behaves like a hung collector that is killed later: the connection stays open, and is then reset. */
+    private static void resetAfterHalfClose(NetSocket socket, AtomicInteger crashes) {
+        Channel channel = ((NetSocketInternal) socket).channelHandlerContext().channel();
+        AtomicBoolean hasRecords = new AtomicBoolean();
+        socket.handler(discarded -> hasRecords.set(true));
+        channel.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
+        channel.pipeline().addFirst(new ChannelInboundHandlerAdapter() {
+            @Override
+            public void userEventTriggered(ChannelHandlerContext context, Object event) {
+                if (event instanceof ChannelInputShutdownEvent) {
+                    if (hasRecords.get()) {
+                        channel.config().setOption(ChannelOption.SO_LINGER, 0);
+                        crashes.incrementAndGet();
+                    }
+                    context.close();
+                }
+            }
+        });
+    }
+
+    @Test
+    void a_collector_that_drops_connections_is_reported_until_records_arrive() throws Exception {
+        AtomicInteger attempts = new AtomicInteger();
+        NetServer dropping = collect(socket -> {
+            attempts.incrementAndGet();
+            socket.close();
+        });
+        Nodes.until("a second attempt", () -> attempts.get() >= 2);
+        assertThat(isMissed(true)).isTrue();
+        Waiting.get(dropping.close().toCompletionStage());
+        collect();
+        awaitAll();
+        Nodes.until("the alert clears", () -> isMissed(false));
     }
 
     @Test

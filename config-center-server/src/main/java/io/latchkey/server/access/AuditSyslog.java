@@ -6,12 +6,8 @@ import io.latchkey.server.peer.PeerAddress;
 import io.latchkey.zab.files.BusyFiles;
 import io.latchkey.zab.tree.DataTree;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.net.NetClient;
-import io.vertx.core.net.NetClientOptions;
-import io.vertx.core.net.NetSocket;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -20,23 +16,19 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends each record of the trail to a collector by syslog (RFC 5424) over TLS, each message behind its length (RFC
- * 5425), as a line of {@link AuditFile} has it. Syslog has no acknowledgement. So records count as taken if the
- * connection has lasted for a moment after they were written to it; otherwise they are sent again.
+ * Forwards audit records to a syslog collector over TLS (RFC 5424 and RFC 5425), as the JSON of {@link AuditFile}.
+ *
+ * <p>Syslog has no acknowledgments, and writes to a hung collector succeed. Each batch therefore uses its own {@link
+ * SyslogExchange} and counts as delivered only after an orderly shutdown. Any other outcome repeats the batch.
  */
 public final class AuditSyslog implements AuditCourier.Receiver {
     private static final Logger log = LoggerFactory.getLogger(AuditSyslog.class);
     private static final String POSITION = "audit-syslog.position";
-    private static final int CONNECT_MS = 10_000;
-    private static final int WRITE_SECONDS = 30;
-    /** A collector that stops closes its connections, which is heard of within this time. */
-    private static final int LASTS_MS = 1_000;
 
     /** The facility for audits, 13, and how grave it is that somebody did something, or was refused. */
     private static final int NOTICE = 13 * 8 + 5;
@@ -49,7 +41,8 @@ public final class AuditSyslog implements AuditCourier.Receiver {
     private final Path position;
     private final Attention attention;
     private String machine = "-";
-    private @Nullable NetSocket socket;
+    /** Whether the last batch failed. A successful connection alone must not clear the alert then. */
+    private boolean undelivered;
 
     /**
      * Who gets the records.
@@ -76,8 +69,9 @@ public final class AuditSyslog implements AuditCourier.Receiver {
     @Override
     public Future<AuditPosition> position(DataTree tree) {
         return vertx.executeBlocking(this::sent, false)
-                .compose(sent -> connected().map(sent))
-                .onSuccess(sent -> succeeded())
+                .compose(sent -> undelivered
+                        ? Future.succeededFuture(sent)
+                        : send(Buffer.buffer()).onSuccess(probed -> succeeded()).map(sent))
                 .onFailure(this::failed);
     }
 
@@ -103,20 +97,17 @@ public final class AuditSyslog implements AuditCourier.Receiver {
             messages.appendString(message.length() + " ").appendBuffer(message);
         }
         String last = records.get(records.size() - 1).json().encode();
-        return connected()
-                .compose(connection -> connection
-                        .write(messages)
-                        .timeout(WRITE_SECONDS, TimeUnit.SECONDS)
-                        .onFailure(e -> connection.close())
-                        .compose(written -> lasting(connection)))
+        undelivered = true;
+        return send(messages)
                 .compose(taken -> vertx.executeBlocking(() -> keep(last), false))
                 .onSuccess(kept -> succeeded())
                 .onFailure(this::failed);
     }
 
     private void succeeded() {
+        undelivered = false;
         if (attention.over(Attention.AUDIT_SYSLOG)) {
-            log.info("the audit trail is sent to {} again", collector.address());
+            log.info("audit log forwarding to {} has resumed", collector.address());
         }
     }
 
@@ -128,8 +119,8 @@ public final class AuditSyslog implements AuditCourier.Receiver {
     }
 
     private void failed(Throwable why) {
-        String what = "the audit trail can't be sent to " + collector.address() + ": " + reason(why)
-                + ". The collector gets what it lacks once it can be reached, as far as the servers still have it";
+        String what = "cannot forward the audit log to " + collector.address() + ": " + reason(why)
+                + "; retrying for as long as the servers retain the records";
         if (attention.lasts(Attention.AUDIT_SYSLOG, what)) {
             log.warn("{}", what);
         }
@@ -140,39 +131,9 @@ public final class AuditSyslog implements AuditCourier.Receiver {
         return String.valueOf(why.getMessage()).replaceFirst("^\\S+ connect\\(.*\\): ", "");
     }
 
-    private Future<NetSocket> connected() {
-        NetSocket open = socket;
-        return open != null
-                ? Future.succeededFuture(open)
-                : vertx.executeBlocking(() -> ClientTls.dialing(collector.certificate(), collector.authority()), false)
-                        .compose(this::connect);
-    }
-
-    private Future<NetSocket> connect(NetClientOptions options) {
-        options.setTcpKeepAlive(true).setConnectTimeout(CONNECT_MS);
-        NetClient client = vertx.createNetClient(options);
-        return client.connect(collector.address().port(), collector.address().host())
-                .onFailure(e -> client.close())
-                .onSuccess(made -> {
-                    socket = made;
-                    made.closeHandler(closed -> {
-                        socket = null;
-                        client.close();
-                    });
-                });
-    }
-
-    /** Succeeds if the connection is still there after a moment. */
-    private Future<Void> lasting(NetSocket connection) {
-        Promise<Void> lasts = Promise.promise();
-        vertx.setTimer(LASTS_MS, timer -> {
-            if (socket == connection) {
-                lasts.complete();
-            } else {
-                lasts.fail("the connection has broken");
-            }
-        });
-        return lasts.future();
+    private Future<Void> send(Buffer messages) {
+        return vertx.executeBlocking(() -> ClientTls.dialing(collector.certificate(), collector.authority()), false)
+                .compose(options -> SyslogExchange.send(vertx, options, collector.address(), messages));
     }
 
     /** @param machine as the collector is to know it */
