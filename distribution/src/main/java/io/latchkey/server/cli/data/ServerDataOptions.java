@@ -82,8 +82,14 @@ final class ServerDataOptions {
      */
     private record Start(@Nullable Path file, Path in, Map<String, String> environment, Map<Setting<?>, String> flags) {
         private static final String NAME = "latchkey.service";
-        private static final List<String> PROPERTIES =
-                List.of("LoadState", "ExecStart", "WorkingDirectory", "Environment", "EnvironmentFiles");
+        /** Unit properties that change the service's view of paths or variables in ways that are not modelled here. */
+        private static final List<String> UNSUPPORTED_PROPERTIES =
+                List.of("RootDirectory", "RootImage", "BindPaths", "PassEnvironment", "UnsetEnvironment");
+
+        private static final List<String> PROPERTIES = Stream.concat(
+                        Stream.of("LoadState", "ExecStart", "WorkingDirectory", "Environment", "EnvironmentFiles"),
+                        UNSUPPORTED_PROPERTIES.stream())
+                .toList();
 
         private static final Pattern COMMAND = Pattern.compile("argv\\[]=(.*?) ; ");
         /** With quotes around it if there are spaces in it. */
@@ -117,7 +123,26 @@ final class ServerDataOptions {
             return answer.lines().anyMatch("LoadState=loaded"::equals) ? read(answer) : null;
         }
 
+        /** {@code systemctl show} prints the unit before expansion, so only literal values can be trusted. */
+        private static void requireLiteralValues(String answer) throws IOException {
+            for (String property : UNSUPPORTED_PROPERTIES) {
+                if (!value(answer, property).isEmpty()) {
+                    throw new IOException(NAME + " sets " + property);
+                }
+            }
+            if (value(answer, "ExecStart").contains("$")) {
+                throw new IOException("ExecStart of " + NAME + " contains a variable that systemd expands at startup");
+            }
+            if (value(answer, "WorkingDirectory").matches("[-!]?~")) {
+                throw new IOException("WorkingDirectory of " + NAME + " is the service user's home directory");
+            }
+            if (answer.lines().anyMatch(line -> line.matches("EnvironmentFiles=.*[*?\\[].*"))) {
+                throw new IOException("EnvironmentFile of " + NAME + " contains a wildcard");
+            }
+        }
+
         private static Start read(String answer) throws IOException {
+            requireLiteralValues(answer);
             Matcher command = COMMAND.matcher(value(answer, "ExecStart"));
             List<String> words = command.find() && command.group(1).matches("(\\S*/)?latchkey server( .*)?")
                     ? Arrays.stream(command.group(1).split(" "))
@@ -197,7 +222,7 @@ final class ServerDataOptions {
                     ? place(ofService)
                     : placeHere(config, context);
         } catch (ConfigException | IOException e) {
-            throw unclear("where the server has its data is not known: " + e.getMessage());
+            throw unclear("cannot determine the server's data directory: " + e.getMessage());
         }
         Path here = context.workingDirectory().resolve("data");
         if (config == null && ofService != null && !here.equals(place.dataDir()) && ImportTarget.isUsed(here, here)) {
@@ -208,7 +233,7 @@ final class ServerDataOptions {
     }
 
     private static CliFailure unclear(String why) {
-        return new CliFailure(why + ". Say which you mean: --data-dir DIR");
+        return new CliFailure(why + "; specify it with --data-dir DIR");
     }
 
     /** Null if this machine has no service. */

@@ -16,6 +16,8 @@ import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
 /** Commands on the files of a stopped server find those that its service reads, or say that they don't know. */
@@ -156,6 +158,22 @@ class ServerDataOptionsTest {
         assertThatThrownBy(this::find).isInstanceOf(CliFailure.class).hasMessageContaining("--data-dir DIR");
         systemd("latchkey server", "Environment=[unprintable]");
         assertThatThrownBy(this::find).hasMessageContaining("environment").hasMessageContaining("--data-dir DIR");
+        assertThat(find("--data-dir", "/typed").dataDir()).isEqualTo(Path.of("/typed"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "--data-dir ${VOLUME}/data, Environment=VOLUME=/srv",
+        "--data-dir $VOLUME, Environment=VOLUME=/srv",
+        "--data-dir data, WorkingDirectory=!~",
+        "--data-dir /data, RootDirectory=/jail",
+        "--data-dir /data, BindPaths=/srv:/data",
+        "--http-port 8080, EnvironmentFiles=/etc/latchkey/*.env (ignore_errors=yes)"
+    })
+    void a_unit_that_systemd_expands_at_startup_requires_an_explicit_directory(String options, String property)
+            throws Exception {
+        systemd("latchkey server " + options, property);
+        assertThatThrownBy(this::find).isInstanceOf(CliFailure.class).hasMessageContaining("--data-dir DIR");
         assertThat(find("--data-dir", "/typed").dataDir()).isEqualTo(Path.of("/typed"));
     }
 
