@@ -12,9 +12,11 @@ import io.latchkey.zab.tree.Id;
 import io.latchkey.zab.tree.Request;
 import io.latchkey.zab.tree.Submission;
 import io.latchkey.zab.tree.ZNode;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.SequenceInputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -29,6 +31,8 @@ public final class Backup {
 
     private static final List<Acl> READ_ONLY = List.of(new Acl(Acl.READ, Id.ANYONE));
 
+    private static final int SIGNATURE_BYTES = 20;
+
     private Backup() {}
 
     /** Takes a while for a large tree. Other threads may use the tree meanwhile. */
@@ -37,32 +41,42 @@ public final class Backup {
     }
 
     /**
-     * Reads a file to its end.
+     * Reads and verifies a backup file. Named pipes are supported.
      *
-     * @throws IOException if the file is damaged, incomplete or no backup; the message says so
+     * @throws IOException if the file is missing, corrupt, truncated or not a backup
      */
     public static DataTree read(Path file) throws IOException {
         if (Files.isDirectory(file)) {
             throw new IOException(file + " is a directory: name one of the backups in it");
         }
-        try {
-            return BackupFile.read(file, TreeFormat::read);
+        try (InputStream in = Files.newInputStream(file)) {
+            return read(in, file.toString());
         } catch (NoSuchFileException e) {
             throw new IOException("there is no file " + file, e);
-        } catch (Corruption e) {
-            String other = otherKind(file);
-            throw other == null ? e : new IOException(file + " is damaged, or no backup as it is: " + other, e);
-        } catch (FormatException e) {
-            throw new IOException(file + " is damaged: " + e.getMessage(), e);
         }
     }
 
-    /** What other programs have made of it, by its first bytes; null if that is not known. */
-    private static @Nullable String otherKind(Path file) throws IOException {
-        String first;
-        try (InputStream in = Files.newInputStream(file)) {
-            first = new String(in.readNBytes(20), StandardCharsets.ISO_8859_1);
+    /**
+     * Reads and verifies a backup from a stream.
+     *
+     * @param name identifies the stream in error messages
+     * @throws IOException if the stream is corrupt, truncated or not a backup
+     */
+    public static DataTree read(InputStream source, String name) throws IOException {
+        byte[] start = source.readNBytes(SIGNATURE_BYTES);
+        try {
+            return BackupFile.read(
+                    new SequenceInputStream(new ByteArrayInputStream(start), source), name, TreeFormat::read);
+        } catch (Corruption e) {
+            String other = otherKind(new String(start, StandardCharsets.ISO_8859_1));
+            throw other == null ? e : new IOException(name + " is not a valid backup: " + other, e);
+        } catch (FormatException e) {
+            throw new IOException(name + " is corrupt: " + e.getMessage(), e);
         }
+    }
+
+    /** Recognizes compressed and encrypted files by their first bytes. */
+    private static @Nullable String otherKind(String first) {
         if (first.isEmpty()) {
             return "it is empty";
         } else if (first.startsWith("\u001f\u008b") || first.startsWith("(\u00b5/\u00fd")) {

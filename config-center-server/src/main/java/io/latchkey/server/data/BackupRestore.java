@@ -70,13 +70,18 @@ public final class BackupRestore {
      * @throws IOException the message says what is wrong and what to do; nothing has changed unless it says so
      */
     public Outcome run(Path backup, Path to, Path toLogs, Options options) throws IOException {
+        return run(new BackupSource.OfFile(backup), to, toLogs, options);
+    }
+
+    /** As {@link #run(Path, Path, Path, Options)}, from any source. */
+    public Outcome run(BackupSource backup, Path to, Path toLogs, Options options) throws IOException {
         boolean used = ImportTarget.isUsed(to, toLogs);
         if (used && !options.replace()) {
             throw new IOException(
                     to + " has data already. Give another directory, or --replace to set aside what is" + " there");
         }
         progress.tell("reading " + backup);
-        DataTree old = Backup.read(backup);
+        DataTree old = backup.read();
         long epoch = options.epoch() == null ? Zxid.epoch(old.zxid()) + EPOCHS_AHEAD : options.epoch();
         check(epoch, Zxid.epoch(old.zxid()), used ? knownEpoch(to, toLogs) : 0);
         List<String> without = options.withoutTokens()

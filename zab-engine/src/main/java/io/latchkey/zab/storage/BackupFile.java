@@ -1,6 +1,7 @@
 package io.latchkey.zab.storage;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Path;
 
@@ -21,5 +22,14 @@ public final class BackupFile {
      */
     public static <T> T read(Path file, SnapshotStore.Reader<T> reader) throws IOException {
         return SnapshotFile.read(file, SnapshotFile.zxid(file), reader);
+    }
+
+    /**
+     * Reads and verifies a backup from a stream, without a temporary file.
+     *
+     * @param name identifies the stream in error messages
+     */
+    public static <T> T read(InputStream in, String name, SnapshotStore.Reader<T> reader) throws IOException {
+        return SnapshotStream.read(in, name, reader);
     }
 }

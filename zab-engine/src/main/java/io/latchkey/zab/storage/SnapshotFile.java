@@ -25,13 +25,13 @@ import java.util.zip.CheckedOutputStream;
  * <p>Version 2 is version 1 with a body that may be compressed, which an older server must not try to read.
  */
 final class SnapshotFile {
-    private static final int MAGIC = 0x4c4b_534e;
-    private static final int VERSION = 2;
-    private static final int OLDEST_VERSION = 1;
+    static final int MAGIC = 0x4c4b_534e;
+    static final int VERSION = 2;
+    static final int OLDEST_VERSION = 1;
 
-    private static final int HEAD_BYTES = 16;
-    private static final int CRC_BYTES = 4;
-    private static final int TAIL_BYTES = 8 + CRC_BYTES;
+    static final int HEAD_BYTES = 16;
+    static final int CRC_BYTES = 4;
+    static final int TAIL_BYTES = 8 + CRC_BYTES;
     private static final int BUFFER_BYTES = 1 << 16;
 
     private SnapshotFile() {}

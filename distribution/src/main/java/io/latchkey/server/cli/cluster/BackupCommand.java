@@ -5,7 +5,6 @@ import io.latchkey.server.cli.command.AdministratingCommand.AdminKeyOption;
 import io.latchkey.server.cli.command.ApiClient;
 import io.latchkey.server.cli.command.CliFailure;
 import io.latchkey.server.cli.command.ExitCode;
-import io.latchkey.server.cli.command.PassingFile;
 import io.latchkey.server.cli.command.PrintingCommand;
 import io.latchkey.server.data.Backup;
 import io.latchkey.server.data.DataSet;
@@ -105,13 +104,18 @@ public final class BackupCommand extends PrintingCommand {
         return named.toString().equals("-") ? pass() : save(new BackupTarget(named, Instant.now()));
     }
 
-    private void fetch(Path file) throws IOException, InterruptedException {
+    /** Opens the destination of a backup, discarding the result of an earlier attempt. */
+    public interface Opener {
+        OutputStream open() throws IOException;
+    }
+
+    private void fetch(Path file, Opener opener) throws IOException, InterruptedException {
         if (dataDir == null) {
-            ApiClient client = api.client().by(new Download(file, this::say));
+            ApiClient client = api.client().by(new Download(file, opener, this::say));
             adminKey.send(client, "GET", "/cluster/backup", Map.of(), null);
             return;
         }
-        try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(file))) {
+        try (OutputStream out = new BufferedOutputStream(opener.open())) {
             Backup.write(DataSet.read(dataDir, logDir).last(this::say), out);
         }
     }
@@ -121,12 +125,15 @@ public final class BackupCommand extends PrintingCommand {
         if (asJson()) {
             throw misused("--json can't go with '-', where the backup itself is written");
         }
-        try (PassingFile passing = new PassingFile("latchkey.backup")) {
-            Files.createFile(passing.path());
-            fetch(passing.path());
-            DataTree tree = Backup.read(passing.path());
-            try (OutputStream out = new FileOutputStream(FileDescriptor.out)) {
-                Files.copy(passing.path(), out);
+        try (EncryptedSpool spool = new EncryptedSpool()) {
+            fetch(spool.path(), spool::write);
+            DataTree tree;
+            try (InputStream in = spool.read()) {
+                tree = Backup.read(in, "the downloaded backup");
+            }
+            try (InputStream in = spool.read();
+                    OutputStream out = new BufferedOutputStream(new FileOutputStream(FileDescriptor.out))) {
+                in.transferTo(out);
             }
             say(String.format("%,d znodes, as of transaction 0x%x", tree.nodeCount(), tree.zxid()));
         }
@@ -137,7 +144,8 @@ public final class BackupCommand extends PrintingCommand {
         DataTree tree;
         boolean replaces = Files.exists(target.file);
         try {
-            fetch(target.begin());
+            Path partial = target.begin();
+            fetch(partial, () -> Files.newOutputStream(partial));
             tree = target.finish();
         } finally {
             target.abandon();
@@ -256,6 +264,7 @@ public final class BackupCommand extends PrintingCommand {
         private static final int QUIET_SECONDS = 60;
 
         private final Path file;
+        private final Opener opener;
         private final Consumer<String> progress;
         /** Why the file could not be written, at first. What comes after it is dropped. */
         private final AtomicReference<IOException> trouble = new AtomicReference<>();
@@ -264,8 +273,9 @@ public final class BackupCommand extends PrintingCommand {
          * @param file an existing file; its content is replaced
          * @param progress is told every few seconds how much has come
          */
-        public Download(Path file, Consumer<String> progress) {
+        public Download(Path file, Opener opener, Consumer<String> progress) {
             this.file = file;
+            this.opener = opener;
             this.progress = progress;
         }
 
@@ -273,7 +283,7 @@ public final class BackupCommand extends PrintingCommand {
         @Override
         public HttpResponse<String> send(HttpClient http, HttpRequest.Builder request, Duration wait)
                 throws IOException, InterruptedException {
-            try (OutputStream out = Files.newOutputStream(file)) {
+            try (OutputStream out = opener.open()) {
                 CompletableFuture<HttpResponse<String>> answer = http.sendAsync(
                         request.build(),
                         head -> head.statusCode() == 200

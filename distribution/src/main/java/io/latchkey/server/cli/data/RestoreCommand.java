@@ -7,7 +7,6 @@ import io.latchkey.server.cli.command.ApiClient;
 import io.latchkey.server.cli.command.CliFailure;
 import io.latchkey.server.cli.command.ExitCode;
 import io.latchkey.server.cli.command.KeyName;
-import io.latchkey.server.cli.command.PassingFile;
 import io.latchkey.server.cli.command.PrintingCommand;
 import io.latchkey.server.cli.command.Table;
 import io.latchkey.server.cli.config.ChangePlan;
@@ -19,14 +18,12 @@ import io.latchkey.server.cli.config.Values;
 import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.KeyIndex;
-import io.latchkey.server.data.Backup;
 import io.latchkey.server.data.BackupRestore;
-import io.latchkey.server.settings.FileTrouble;
+import io.latchkey.server.data.BackupSource;
 import io.latchkey.zab.tree.NodeKind;
 import io.latchkey.zab.tree.ZNode;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -69,7 +66,7 @@ public final class RestoreCommand extends PrintingCommand {
     @Parameters(
             paramLabel = "FILE",
             description = "What 'latchkey backup' has saved, or a snapshot-* of a server. '-' is standard input.")
-    private Path backup = Path.of("");
+    private Path file = Path.of("");
 
     @Mixin
     private final ServerDataOptions data = new ServerDataOptions();
@@ -98,19 +95,9 @@ public final class RestoreCommand extends PrintingCommand {
     @Override
     protected int run() throws InterruptedException {
         requireOneKind();
-        if (!backup.toString().equals("-")) {
-            return restore();
-        }
-        try (PassingFile passing = new PassingFile("standard-input")) {
-            Files.copy(context().stdin(), passing.path());
-            backup = passing.path();
-            return restore();
-        } catch (IOException e) {
-            throw new CliFailure("cannot keep the backup meanwhile: " + FileTrouble.why(e));
-        }
-    }
-
-    private int restore() throws InterruptedException {
+        BackupSource backup = file.toString().equals("-")
+                ? new BackupSource.OfStream(context().stdin(), "standard input")
+                : new BackupSource.OfFile(file);
         if (keys.wanted()) {
             return print(new Answer(keys.publish(backup, forPeople(), this::say), List.of()));
         }
@@ -187,7 +174,7 @@ public final class RestoreCommand extends PrintingCommand {
          *
          * @return what was done, for programs
          */
-        JsonNode publish(Path backup, PrintWriter out, Consumer<String> say) throws InterruptedException {
+        JsonNode publish(BackupSource backup, PrintWriter out, Consumer<String> say) throws InterruptedException {
             KeyName wanted = KeyName.parsePrefix(only == null ? "" : only);
             boolean folder = wanted.key().isEmpty() || wanted.key().endsWith("/");
             if (prune && !folder) {
@@ -223,10 +210,10 @@ public final class RestoreCommand extends PrintingCommand {
         }
 
         /** What the backup has there, without the folder's name. Keys of sessions are left out: these have ended. */
-        private static SortedMap<String, byte[]> read(Path backup, KeyName wanted, boolean folder) {
+        private static SortedMap<String, byte[]> read(BackupSource backup, KeyName wanted, boolean folder) {
             ConfigTree center;
             try {
-                center = new ConfigTree(Backup.read(backup));
+                center = new ConfigTree(backup.read());
             } catch (IOException e) {
                 throw new CliFailure(e.getMessage());
             }

@@ -150,7 +150,8 @@ class ApiClientTest {
     void a_full_disk_is_no_fault_of_the_connection() {
         Path full = Path.of("/dev/full");
         assumeTrue(Files.exists(full));
-        ApiClient saving = new ApiClient(List.of(uri(healthy))).by(new BackupCommand.Download(full, progress -> {}));
+        ApiClient saving = new ApiClient(List.of(uri(healthy)))
+                .by(new BackupCommand.Download(full, () -> Files.newOutputStream(full), progress -> {}));
         assertThatThrownBy(() -> saving.get("/cluster/backup"))
                 .hasMessageStartingWith("cannot write /dev/full: No space left");
     }
