@@ -16,6 +16,8 @@ import io.vertx.json.schema.SchemaException;
 import io.vertx.json.schema.Validator;
 import java.io.IOException;
 import java.io.StringReader;
+import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -114,9 +116,8 @@ public final class CheckedWrite implements ConfigWrite {
 
     private static void doubt(ValueFormat format, String key, byte[] value, List<Finding> found) {
         String text = format == ValueFormat.YAML ? SyntaxCheck.text(value) : null;
-        SyntaxFault difference = text == null ? null : OlderYaml.difference(text);
-        if (difference != null) {
-            found.add(new Finding(key, format, difference, true));
+        if (text != null) {
+            OlderYaml.differences(text).forEach(each -> found.add(new Finding(key, format, each, true)));
         }
     }
 
@@ -282,9 +283,13 @@ public final class CheckedWrite implements ConfigWrite {
     static final class OlderYaml implements Schema {
         private static final Pattern WORD = Pattern.compile("(?i:yes|no|on|off)");
         private static final Pattern OCTAL = Pattern.compile("[-+]?0[0-7_]+");
-        private static final Pattern DECIMAL = Pattern.compile("[-+]?[1-9][0-9_]*");
-        private static final Pattern SIXTIES = Pattern.compile("[-+]?[1-9][0-9_]*(?::[0-5]?[0-9])+");
-        private static final Pattern FRACTION = Pattern.compile("[-+]?[0-9][0-9_]*\\.[0-9_]*");
+        private static final Pattern DECIMAL = Pattern.compile("[-+]?(?:0|[1-9][0-9_]*)");
+        private static final Pattern HEXADECIMAL = Pattern.compile("[-+]?0x_*[0-9a-fA-F][0-9a-fA-F_]*");
+        private static final Pattern BINARY = Pattern.compile("[-+]?0b_*[01][01_]*");
+        private static final Pattern SIXTIES = Pattern.compile("[-+]?[1-9][0-9_]*(?::[0-5]?[0-9])+(?:\\.[0-9_]*)?");
+        private static final Pattern FRACTION =
+                Pattern.compile("(?:[-+]?[0-9][0-9_]*\\.[0-9_]*|\\.[0-9][0-9_]*)(?:[eE][-+]?[0-9]+)?"
+                        + "|[-+]?[0-9][0-9_]*[eE][-+]?[0-9]+");
         /** A number for 1.2, but no octal one. */
         private static final Pattern NO_OCTAL = Pattern.compile("[-+]?0[0-9]*[89][0-9]*");
 
@@ -292,7 +297,8 @@ public final class CheckedWrite implements ConfigWrite {
         private static final Pattern NO_KEY =
                 Pattern.compile("([\\w.-]+)(?::[\\u00a0\\u3000]|\\uff1a)(.*)", Pattern.DOTALL);
 
-        private static final int DIGITS_MAX = 18;
+        private static final int DIGITS_MAX = 200;
+        private static final int WARNINGS_MAX = 1_000;
 
         private final CoreSchema newer = new CoreSchema();
 
@@ -310,60 +316,74 @@ public final class CheckedWrite implements ConfigWrite {
                         || plain.substring(1).equals(word.substring(1));
                 return usual ? (Object) (word.equals("yes") || word.equals("on")) : null;
             } else if (OCTAL.matcher(plain).matches()) {
-                return Long.parseLong(digits, 8);
+                return integer(digits, 8);
+            } else if (HEXADECIMAL.matcher(plain).matches()) {
+                return integer(digits.replaceFirst("0x", ""), 16);
+            } else if (BINARY.matcher(plain).matches()) {
+                return integer(digits.replaceFirst("0b", ""), 2);
             } else if (DECIMAL.matcher(plain).matches()) {
-                return Long.parseLong(digits);
+                return integer(digits, 10);
             } else if (SIXTIES.matcher(plain).matches()) {
-                long sum = 0;
+                BigDecimal sum = BigDecimal.ZERO;
                 for (String part : digits.replace("-", "").split(":", -1)) {
-                    sum = sum * 60 + Long.parseLong(part);
+                    sum = sum.multiply(BigDecimal.valueOf(60)).add(new BigDecimal(part));
                 }
-                return digits.startsWith("-") ? -sum : sum;
+                sum = digits.startsWith("-") ? sum.negate() : sum;
+                return digits.contains(".") ? (Object) sum.doubleValue() : integer(sum.toPlainString(), 10);
             }
             return FRACTION.matcher(plain).matches() ? Double.valueOf(digits) : null;
         }
 
+        private static Object integer(String digits, int radix) {
+            BigInteger number = new BigInteger(digits, radix);
+            return number.bitLength() < Long.SIZE ? (Object) number.longValue() : number;
+        }
+
         /**
-         * The first place where readers differ, or have something else than it looks like; null if there is none. Where
-         * only zeros at the end differ, it comes last.
+         * Returns every unquoted scalar that readers interpret differently, or that is probably a mistyped key, in file
+         * order. After {@value #WARNINGS_MAX} of them, one more warning reports that the list is incomplete.
          */
-        static @Nullable SyntaxFault difference(String text) {
+        static List<SyntaxFault> differences(String text) {
             LoadSettings settings =
                     LoadSettings.builder().setCodePointLimit(Integer.MAX_VALUE).build();
-            SyntaxFault zeros = null;
+            List<SyntaxFault> found = new ArrayList<>();
             try {
                 for (Event event : new Parse(settings).parseString(text)) {
-                    boolean plain = event instanceof ScalarEvent scalar
-                            && scalar.isPlain()
-                            && scalar.getTag().isEmpty();
-                    String written = plain ? ((ScalarEvent) event).getValue() : "";
-                    Matcher noKey = NO_KEY.matcher(written);
-                    if (noKey.matches()) {
-                        return at(
-                                event,
-                                "'" + written + "' is one text, since no colon with a space divides it: write "
-                                        + noKey.group(1) + ": " + noKey.group(2).strip() + ", or put it into quotes");
+                    SyntaxFault difference = event instanceof ScalarEvent scalar ? difference(scalar) : null;
+                    if (difference != null && found.size() == WARNINGS_MAX) {
+                        found.add(at(event, "this and later ambiguous values are not listed"));
+                        break;
+                    } else if (difference != null) {
+                        found.add(difference);
                     }
-                    Object value = value(written);
-                    if (value == null || value.toString().equals(written)) {
-                        continue;
-                    }
-                    if (!(value instanceof Double)) {
-                        return difference(event, written, value);
-                    }
-                    zeros = zeros == null ? difference(event, written, value) : zeros;
                 }
             } catch (YamlEngineException e) {
-                return null; // this has been told
+                return List.of(); // the syntax check reports this
             }
-            return zeros;
+            return found;
+        }
+
+        private static @Nullable SyntaxFault difference(ScalarEvent scalar) {
+            if (!scalar.isPlain() || scalar.getTag().isPresent()) {
+                return null;
+            }
+            String written = scalar.getValue();
+            Matcher noKey = NO_KEY.matcher(written);
+            if (noKey.matches()) {
+                return at(
+                        scalar,
+                        "'" + written + "' is one text, since no colon with a space divides it: write " + noKey.group(1)
+                                + ": " + noKey.group(2).strip() + ", or put it into quotes");
+            }
+            Object value = value(written);
+            return value == null || value.toString().equals(written) ? null : difference(scalar, written, value);
         }
 
         private static SyntaxFault difference(Event event, String written, Object value) {
             return at(
                     event,
                     "'" + written + "' without quotes is " + value
-                            + " for Spring and others that read YAML 1.1, and something else for the rest: write "
+                            + " for Spring and other YAML 1.1 readers, but the Java client keeps the text: write "
                             + value
                             + ", or \"" + written + "\"");
         }
@@ -382,7 +402,7 @@ public final class CheckedWrite implements ConfigWrite {
                 if (value == null) {
                     return implicit && NO_OCTAL.matcher(text).matches() ? Tag.STR : usual.resolve(text, implicit);
                 }
-                return value instanceof Boolean ? Tag.BOOL : value instanceof Long ? Tag.INT : Tag.FLOAT;
+                return value instanceof Boolean ? Tag.BOOL : value instanceof Double ? Tag.FLOAT : Tag.INT;
             };
         }
 

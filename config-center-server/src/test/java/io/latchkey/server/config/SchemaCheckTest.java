@@ -107,6 +107,13 @@ class SchemaCheckTest {
         "'22:30', integer, 1350",
         "1_000, integer, 1000",
         "3.10, number, 3.1",
+        "0x1F, integer, 31",
+        "0b101, integer, 5",
+        "1e3, number, 1000.0",
+        ".5, number, 0.5",
+        "'1:30.5', number, 90.5",
+        "0123456701234567012345, integer, 1505851632739161317",
+        "0, integer,",
         "089, string,",
         "nO, string,",
         "'\"NO\"', string,",
@@ -121,7 +128,8 @@ class SchemaCheckTest {
         String schema = "{\"properties\": {\"it\": {\"type\": \"" + type + "\"}}}";
         String text = "# what it is\nit: " + value;
         assertThat(fits(schema, ValueFormat.YAML, text)).isTrue();
-        SyntaxFault difference = OlderYaml.difference(text);
+        SyntaxFault difference =
+                OlderYaml.differences(text).stream().findFirst().orElse(null);
         if (elsewhere == null) {
             assertThat(difference).isNull();
         } else {
@@ -134,18 +142,21 @@ class SchemaCheckTest {
     @ParameterizedTest
     @ValueSource(strings = {"server:\n  port:\u00a08080", "server:\n  port\uff1a8080"})
     void a_key_without_a_real_colon_and_space_is_told(String text) {
-        SyntaxFault fault = OlderYaml.difference(text);
-        assertThat(fault).isNotNull();
+        SyntaxFault fault = OlderYaml.differences(text).get(0);
         assertThat(fault.line()).isEqualTo(2);
         assertThat(fault.why()).contains("is one text", "write port: 8080");
-        assertThat(OlderYaml.difference("greeting: 时间\uff1a八点\nurl: 'port\uff1a8080'"))
-                .isNull();
+        assertThat(OlderYaml.differences("greeting: 时间\uff1a八点\nurl: 'port\uff1a8080'"))
+                .isEmpty();
     }
 
     @Test
-    void zeros_at_the_end_of_a_number_hide_nothing_worse() {
-        SyntaxFault difference = OlderYaml.difference("ratio: 0.50\ncountry: NO");
-        assertThat(difference).isNotNull();
-        assertThat(difference.why()).startsWith("'NO'");
+    void every_ambiguous_value_of_a_file_is_reported() {
+        assertThat(OlderYaml.differences("version: 1.10\nname: shop\ncountry: NO\n---\ncodes: [020, 7, '030']"))
+                .extracting(SyntaxFault::line)
+                .containsExactly(1, 3, 5);
+        assertThat(OlderYaml.differences("- NO\n".repeat(5_000)))
+                .hasSize(1_001)
+                .last()
+                .satisfies(last -> assertThat(last.why()).contains("not listed"));
     }
 }
