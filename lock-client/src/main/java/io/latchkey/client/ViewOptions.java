@@ -3,48 +3,53 @@ package io.latchkey.client;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a view makes of its keys. Begin with {@link #defaults}.
+ * Options that control how a {@link ConfigView} resolves values. Start with {@link #defaults}. Immutable.
  *
- * @param lastGood     whether getters return the last good value where they would throw, see {@link #withLastGood}
- * @param placeholders whether the values of other keys are filled in, see {@link #withPlaceholders}
- * @param cipher       decrypts values, see {@link #withCipher}; null if that of the client does
+ * @param lastGood whether getters return the last valid value instead of throwing; see {@link #withLastGood}
+ * @param placeholders whether references to other keys are resolved; see {@link #withPlaceholders}
+ * @param cipher decrypts values, or null to use the client's cipher; see {@link #withCipher}
  */
 public record ViewOptions(
         boolean lastGood, boolean placeholders, @Nullable ConfigCipher cipher) {
     private static final ViewOptions DEFAULTS = new ViewOptions(false, false);
 
-    /** Options with the client's cipher. */
+    /** Creates options that use the client's cipher. */
     public ViewOptions(boolean lastGood, boolean placeholders) {
         this(lastGood, placeholders, null);
     }
 
-    /** As for {@link ConfigClient#view(String)}. */
+    /**
+     * Returns the options of {@link ConfigClient#view(String)}: getters throw on invalid values, placeholders are not
+     * resolved, and the client's cipher is used.
+     */
     public static ViewOptions defaults() {
         return DEFAULTS;
     }
 
     /**
-     * These options, and getters that never throw because of a value. When one can't be read as what is asked for, they
-     * return what the key had before, as long as this application knows that, or else the fallback. The log tells it
-     * once, without the value, and the servers are told that it is refused.
+     * Returns a copy whose getters do not throw on an invalid value. They return the last valid value that this process
+     * has seen, or the fallback if there is none. The invalid value is logged once, without its content, and reported
+     * to the servers as refused.
      */
     public ViewOptions withLastGood() {
         return new ViewOptions(true, placeholders, cipher);
     }
 
     /**
-     * These options, and values of other keys where a value has {@code ${other.key}} or {@code ${other.key:default}}.
-     * Keys are those of the view, and values change when the others do. A backslash before the {@code $} leaves the
-     * text as it is, and so are values that were encrypted.
+     * Returns a copy that resolves {@code ${other.key}} and {@code ${other.key:default}} against the keys of the view.
+     * A value changes when a key that it references changes. Encrypted values are never searched for placeholders.
      *
-     * <p>A value can't be read if a placeholder has neither key nor default, or if placeholders lead in a circle: the
-     * message names the way of it.
+     * <p>A backslash escapes a placeholder: {@code \${user}} yields {@code ${user}}. Directly before a placeholder, two
+     * backslashes yield one: {@code DOMAIN\\${user}} yields {@code DOMAIN\ann}. Other backslashes are unchanged.
+     *
+     * <p>Reading a value throws {@link ConfigFormatException} if a placeholder has neither a key nor a default, or if
+     * the references form a cycle.
      */
     public ViewOptions withPlaceholders() {
         return new ViewOptions(lastGood, true, cipher);
     }
 
-    /** These options, and another cipher for this view than {@link ClientOptions.Builder#cipher} names. */
+    /** Returns a copy that decrypts values with {@code own} instead of {@link ClientOptions.Builder#cipher}. */
     public ViewOptions withCipher(ConfigCipher own) {
         return new ViewOptions(lastGood, placeholders, own);
     }

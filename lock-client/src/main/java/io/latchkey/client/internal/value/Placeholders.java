@@ -10,12 +10,12 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Puts the values of other keys where a text has {@code ${other.key}} or {@code ${other.key:default}}. A
- * backslash before the {@code $} leaves the text as it is. Good for one state of the keys; one thread.
+ * Resolves {@code ${other.key}} and {@code ${other.key:default}}. Directly before a placeholder, each pair of
+ * backslashes stands for one backslash, and a remaining single backslash escapes the placeholder. An instance caches
+ * its results, so it is valid for one state of the keys. Not thread-safe.
  */
 public final class Placeholders {
     private static final String OPEN = "${";
-    private static final String ESCAPED = "\\${";
     /** More than any value may have: texts can grow by each level of placeholders. */
     private static final int CHARACTERS_MAX = 1_000_000;
 
@@ -114,13 +114,19 @@ public final class Placeholders {
         StringBuilder out = new StringBuilder();
         int at = 0;
         for (int open = text.indexOf(OPEN); open >= 0; open = text.indexOf(OPEN, at)) {
-            if (open > at && text.startsWith(ESCAPED, open - 1)) {
-                out.append(text, at, open - 1).append(OPEN);
+            int start = open;
+            while (start > at && text.charAt(start - 1) == '\\') {
+                start--;
+            }
+            int backslashes = open - start;
+            out.append(text, at, start + backslashes / 2);
+            if (backslashes % 2 == 1) {
+                out.append(OPEN);
                 at = open + OPEN.length();
                 continue;
             }
             int close = end(text, open);
-            out.append(text, at, open).append(placeholder(text.substring(open + OPEN.length(), close), work));
+            out.append(placeholder(text.substring(open + OPEN.length(), close), work));
             if (out.length() > CHARACTERS_MAX) {
                 throw new FaultException("grows beyond " + CHARACTERS_MAX + " characters by its placeholders");
             }

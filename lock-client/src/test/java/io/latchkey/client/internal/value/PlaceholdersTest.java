@@ -56,7 +56,9 @@ class PlaceholdersTest {
     @Test
     void a_backslash_may_stand_before_a_placeholder_and_before_what_is_none() {
         keys.put("user", "ann");
-        assertThat(fill("DOMAIN\\\\${user}").text()).isEqualTo("DOMAIN\\${user}");
+        assertThat(fill("DOMAIN\\\\${user}").text()).isEqualTo("DOMAIN\\ann");
+        assertThat(fill("DOMAIN\\\\\\${user}").text()).isEqualTo("DOMAIN\\${user}");
+        assertThat(fill("\\\\host\\share\\\\${user}\\\\${none:x}").text()).isEqualTo("\\\\host\\share\\ann\\x");
         assertThat(fill("DOMAIN${:\\}${user}").text()).isEqualTo("DOMAIN\\ann");
     }
 
