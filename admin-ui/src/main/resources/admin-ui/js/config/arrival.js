@@ -2,7 +2,7 @@
 import { html, useEffect, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
 import { t } from '../i18n.js';
-import { heldVersion } from '../logic/delivery.js';
+import { hasPublished, heldVersion } from '../logic/delivery.js';
 import { Skeleton } from '../parts/skeleton.js';
 import { route, tell } from '../state.js';
 import { Clients, Progress, useDelivery } from './delivery.js';
@@ -18,6 +18,6 @@ export function Arrival({ ns, name, newest, mayWrite }) {
   return html`<${Progress} ns=${ns} name=${name} value=${newest} counts=${report} latency=${report.latencyMicros} mayEnd=${mayWrite} />
     ${report.clients.length > 0 && html`<label class="choice"><input type="checkbox" id="behind" checked=${behind}
       onChange=${() => tell({ behind: behind ? '' : '1' }, true)} />${t('delivery.behind')}</label>`}
-    <${Clients} clients=${clients} held=${client => (client.state === 'applied' ? newest.version : heldVersion(revisions, client.zxid))} />
+    <${Clients} clients=${clients} held=${client => (hasPublished(client) ? newest.version : heldVersion(revisions, client.zxid))} />
     ${behind && !clients.length && html`<p class="quiet">${t('delivery.all')}</p>`}`;
 }

@@ -49,7 +49,7 @@ export function useDelivery(ns, zxid) {
 }
 
 /** Of states that have no icon of their own, one that says the same. */
-const ICONS = { restart: 'refresh', overridden: 'warning' };
+const ICONS = { restart: 'refresh', overridden: 'warning', unconfirmed: 'warning' };
 const iconOf = state => ICONS[state] ?? (isKnown(state) ? state : 'more');
 
 /** A state that only later releases know is told by its name. */
@@ -107,7 +107,7 @@ export function Progress({ counts, latency, ns = '', name = '', value = /** @typ
 }
 
 /** Those with trouble come first. */
-const ORDER = ['refused', 'overridden', 'restart', 'offline', 'pending', 'gray', 'applied'];
+const ORDER = ['refused', 'overridden', 'restart', 'offline', 'pending', 'unconfirmed', 'gray', 'applied'];
 const placeOf = client => ORDER.indexOf(client.state);
 
 /** What a client has of gray releases. Servers of earlier releases only say which are for it. */
@@ -127,7 +127,7 @@ export function Clients({ clients, held }) {
       <th scope="row" title=${client.instance}>${client.application || client.instance || '–'} <span class="quiet">${client.application && givenName(client.instance)}</span></th>
       <td><span class="state ${client.state}"><${Icon} name=${iconOf(client.state)} />${isKnown(client.state) ? t(`delivery.${client.state}`) : client.state}</span>
         <${Gray} client=${client} />
-        ${client.refused.map(one => html`<div class="small">${one.key}: ${one.reason}</div>`)}</td>
+        ${[...client.refused, ...client.unconfirmed ?? [], ...client.unread ?? []].map(one => html`<div class="small">${one.key}: ${one.reason}</div>`)}</td>
       ${held && html`<td class="num">${held(client) ?? '–'}</td>`}
       <td class="mono">${client.address} <span class="quiet">→ ${client.server}</span></td>
       <td>${Object.entries(client.labels).map(([name, value]) => html`<span class="badge flat">${name}=${value}</span> `)}</td>

@@ -1,13 +1,16 @@
 // How far a change has come, as people are told.
 
 /**
- * @typedef {'applied'|'gray'|'pending'|'restart'|'refused'|'overridden'|'offline'} State
+ * @typedef {'applied'|'unconfirmed'|'gray'|'pending'|'restart'|'refused'|'overridden'|'offline'} State
  * @typedef {{key: string, release: number, value?: string}} GrayValue of a key that a client has by a gray release
  * @typedef {{state: string, zxid: string, application: string, instance: string, address: string, labels: Record<string, string>, grayValues?: GrayValue[]}} Client
  */
 
 /** In the order in which the bar has them; servers of later releases may know more. @type {State[]} */
-export const STATES = ['applied', 'gray', 'pending', 'restart', 'refused', 'overridden', 'offline'];
+export const STATES = ['applied', 'unconfirmed', 'gray', 'pending', 'restart', 'refused', 'overridden', 'offline'];
+
+/** Whether the client has bound the published value, confirmed or not. @param {{state: string}} client */
+export const hasPublished = ({ state }) => state === 'applied' || state === 'unconfirmed';
 
 /** @param {string} state @return {state is State} */
 export const isKnown = state => /** @type {string[]} */ (STATES).includes(state);

@@ -11,8 +11,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 
 /**
- * Live configuration: views that follow what is published, and publishing. One client is enough for an application.
- * Safe for use by several threads.
+ * Reads, watches and publishes configuration. Thread-safe.
  *
  * <pre>{@code
  * ConfigView orders = client.view("orders").ready(Duration.ofSeconds(5));
@@ -20,8 +19,9 @@ import java.util.concurrent.Executor;
  * ConfigValue<Duration> timeout = orders.value("timeout", Duration.class, Duration.ofSeconds(2));
  * }</pre>
  *
- * <p>A key is a namespace, then a name: {@code orders/pool.max}. Names may have further levels: {@code orders/db/url}.
- * Values are text; any ZooKeeper client reads and writes the same under {@code /config}.
+ * <p>A key consists of a namespace and a name, such as {@code orders/pool.max} or {@code orders/db/url}. Methods that
+ * accept a key throw {@link IllegalArgumentException} if it has no namespace. Values are text; ZooKeeper clients see
+ * the same data under {@code /config}.
  */
 public final class ConfigClient implements AutoCloseable {
     private final ClientCore core;
@@ -35,22 +35,23 @@ public final class ConfigClient implements AutoCloseable {
     }
 
     /**
-     * Connects with the defaults.
+     * Connects with default options, blocking until a session is established.
      *
      * @param connectString {@code host:port[,host:port...][/chroot]}
-     * @throws IllegalArgumentException    when the connect string is wrong
-     * @throws ServiceUnavailableException when no server opens a session within 10 s
+     * @throws IllegalArgumentException if the connect string is malformed
+     * @throws ServiceUnavailableException if no session is established within 10 seconds
      */
     public static ConfigClient connect(String connectString) {
         return connect(ClientOptions.builder(connectString).build());
     }
 
     /**
-     * Connects. If no server opens a session in time, but there are snapshots in the {@link
-     * ClientOptions.Builder#snapshotDir}, the client goes on looking for a server, and views have the snapshots
-     * meanwhile.
+     * Connects, blocking until a session is established. If that times out and the {@link
+     * ClientOptions.Builder#snapshotDir} contains snapshots, the client keeps retrying in the background and views
+     * serve the snapshots until it succeeds.
      *
-     * @throws ServiceUnavailableException when no server opens a session in time
+     * @throws ServiceUnavailableException if no session is established within the connect timeout and there is no
+     *     snapshot
      */
     public static ConfigClient connect(ClientOptions options) {
         ClientCore core = ClientCore.open(options, ProtocolOffer.EXTENDED, hasSnapshots(options));
@@ -58,10 +59,10 @@ public final class ConfigClient implements AutoCloseable {
     }
 
     /**
-     * Connects without blocking a thread.
+     * Connects like {@link #connect(ClientOptions)}, without blocking.
      *
-     * @return completes on the client's executor, or fails with {@link ServiceUnavailableException} when no server
-     *         opens a session in time
+     * @return a {@code CompletionStage} that completes on the client's executor with the client, or fails with {@link
+     *     ServiceUnavailableException}
      */
     public static CompletionStage<ConfigClient> connectAsync(ClientOptions options) {
         return ClientCore.openAsync(options, ProtocolOffer.EXTENDED, hasSnapshots(options))
@@ -72,30 +73,32 @@ public final class ConfigClient implements AutoCloseable {
         return options.snapshotDir() != null && SavedView.isIn(options.snapshotDir());
     }
 
-    /** Uses the connection of a lock client. The lock client goes on owning it: closing this client leaves it open. */
+    /**
+     * Returns a client that shares the session of a lock client. Closing the returned client leaves the session open.
+     */
     public static ConfigClient sharing(LockClient client) {
         return new ConfigClient(client.core, client.trees, false);
     }
 
     /**
-     * A view on all keys under a prefix. It begins to read at once; see {@link ConfigView#ready}.
+     * Opens a view of all keys under a prefix. Loading starts immediately; use {@link ConfigView#ready} to wait for it.
      *
-     * @param prefix a namespace, or a namespace and further levels, like {@code orders/db}
+     * @param prefix a namespace, optionally followed by further levels, such as {@code orders/db}
      */
     public ConfigView view(String prefix) {
         return view(prefix, ViewOptions.defaults());
     }
 
-    /** A view as by {@link #view(String)}, with options. */
+    /** Opens a view like {@link #view(String)}, with options. */
     public ConfigView view(String prefix, ViewOptions options) {
         return MirrorView.open(core, trees, new KeyPath(core.options().configRoot(), prefix), options);
     }
 
     /**
-     * A view with a listener that is there before the first value is, and may refuse some of these: see {@link
-     * ConfigListener#onReady}.
+     * Opens a view whose listener is registered before the initial load, so that {@link ConfigListener#onReady} can
+     * reject initial values before they are reported as applied.
      *
-     * @param executor calls the listener, once at a time
+     * @param executor runs the listener, one call at a time
      */
     public ConfigView view(String prefix, ViewOptions options, ConfigListener listener, Executor executor) {
         return MirrorView.open(
@@ -103,22 +106,23 @@ public final class ConfigClient implements AutoCloseable {
     }
 
     /**
-     * Sets a value, whatever it was before.
+     * Publishes a value unconditionally.
      *
-     * @param key   a namespace and a name, like {@code orders/pool.max}
+     * @param key a namespace and a name, such as {@code orders/pool.max}
      * @param value at most 1,000,000 bytes in UTF-8
-     * @return completes with the new version, or fails with {@link ServiceUnavailableException} or
-     *     {@link OutcomeUnknownException}
+     * @return a {@code CompletionStage} that completes on the client's executor with the new version, or fails with
+     *     {@link ServiceUnavailableException} (not written) or {@link OutcomeUnknownException} (possibly written)
      */
     public CompletionStage<Integer> publish(String key, String value) {
         return core.callbacks().publish(Publication.put(core, key(key), value, PublishOptions.always()));
     }
 
     /**
-     * Sets a value if a lock is still held. The servers check that in the same transaction.
+     * Publishes a value if a lock is still held. The check and the write are atomic.
      *
-     * @param guard of a lock on the same servers, see {@link LockLease#guard}
-     * @return as {@link #publish(String, String)}, or fails with {@link LeaseLostException}, and nothing was changed
+     * @param guard the guard of a lock on the same cluster; see {@link LockLease#guard}
+     * @return the result of {@link #publish(String, String)}, or a failure with {@link LeaseLostException} if the lock
+     *     is no longer held
      */
     public CompletionStage<Integer> publish(String key, String value, LockGuard guard) {
         return core.callbacks()
@@ -127,19 +131,21 @@ public final class ConfigClient implements AutoCloseable {
     }
 
     /**
-     * Sets a value if it still has the version that was seen.
+     * Publishes a value if the key still has the expected version (compare-and-set).
      *
-     * @param expectedVersion see {@link ConfigEntry#version}; -1 when the key must not exist
-     * @return as {@link #publish(String, String)}, or fails with {@link ConfigConflictException}
+     * @param expectedVersion a {@link ConfigEntry#version}, or -1 if the key must not exist
+     * @return the result of {@link #publish(String, String)}, or a failure with {@link ConfigConflictException} if the
+     *     version differs
      */
     public CompletionStage<Integer> publish(String key, String value, int expectedVersion) {
         return publish(key, value, seen(expectedVersion));
     }
 
     /**
-     * Sets a value if it still has the version that was seen, and a lock is still held.
+     * Publishes a value if the key still has the expected version and a lock is still held.
      *
-     * @return as {@link #publish(String, String, int)} and {@link #publish(String, String, LockGuard)}
+     * @return the result of {@link #publish(String, String)}, or a failure with {@link ConfigConflictException} or
+     *     {@link LeaseLostException}
      */
     public CompletionStage<Integer> publish(String key, String value, int expectedVersion, LockGuard guard) {
         return publish(key, value, seen(expectedVersion).withGuard(guard));
@@ -150,47 +156,52 @@ public final class ConfigClient implements AutoCloseable {
     }
 
     /**
-     * Sets a value on any condition, and says who does it and why; the key's history shows that.
+     * Publishes a value with an optional condition, author and comment. The author and comment appear in the key's
+     * history.
      *
      * <pre>{@code
-     * client.publish("orders/pool.max", "30", PublishOptions.ifVersion(7).withAuthor("ann").withComment("Black
-     * Friday")); }</pre>
+     * PublishOptions options = PublishOptions.ifVersion(7).withAuthor("ann").withComment("Black Friday");
+     * client.publish("orders/pool.max", "30", options);
+     * }</pre>
      *
-     * @return completes with the new version, or fails with {@link ConfigConflictException},
-     *         {@link LeaseLostException}, {@link ServiceUnavailableException} or {@link OutcomeUnknownException}
+     * @return the result of {@link #publish(String, String)}, or a failure with {@link ConfigConflictException} or
+     *     {@link LeaseLostException}
      */
     public CompletionStage<Integer> publish(String key, String value, PublishOptions options) {
         return core.callbacks().publish(Publication.put(core, key(key), value, options));
     }
 
     /**
-     * Removes a key.
+     * Deletes a key.
      *
-     * @return completes with whether it existed
+     * @return a {@code CompletionStage} that completes on the client's executor with whether the key existed, or fails
+     *     like {@link #publish(String, String)}
      */
     public CompletionStage<Boolean> remove(String key) {
         return core.callbacks().publish(Publication.remove(core, key(key), PublishOptions.always()));
     }
 
     /**
-     * Removes a key if a lock is still held. The servers check that in the same transaction.
+     * Deletes a key if a lock is still held. The check and the deletion are atomic.
      *
-     * @return completes with whether it existed, or fails with {@link LeaseLostException}, and nothing was changed
+     * @return the result of {@link #remove(String)}, or a failure with {@link LeaseLostException} if the lock is no
+     *     longer held
      */
     public CompletionStage<Boolean> remove(String key, LockGuard guard) {
         return remove(key, PublishOptions.always().withGuard(guard));
     }
 
     /**
-     * Removes a key on any condition but {@link PublishOptions#ifAbsent}, and says who does it and why.
+     * Deletes a key with an optional condition, author and comment. {@link PublishOptions#ifAbsent} is not supported.
      *
-     * @return completes with whether it existed, or fails as {@link #publish(String, String, PublishOptions)}
+     * @return the result of {@link #remove(String)}, or a failure with {@link ConfigConflictException} or {@link
+     *     LeaseLostException}
      */
     public CompletionStage<Boolean> remove(String key, PublishOptions options) {
         return core.callbacks().publish(Publication.remove(core, key(key), options));
     }
 
-    /** Begins a release: several keys that change together, or not at all. */
+    /** Starts a release, which changes several keys atomically. */
     public ConfigRelease release() {
         return new ConfigRelease(core);
     }
@@ -202,12 +213,14 @@ public final class ConfigClient implements AutoCloseable {
         return new KeyPath(core.options().configRoot(), key);
     }
 
-    /** The state of the connection to the servers. */
+    /** Returns the current connection state. */
     public ConnectionState state() {
         return core.session().state();
     }
 
-    /** Closes the session unless it is shared. Waits a moment for the server; may be repeated. */
+    /**
+     * Closes the session, unless it is shared with a lock client. Blocks briefly for the server's response. Idempotent.
+     */
     @Override
     public void close() {
         if (owned) {

@@ -12,165 +12,188 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All keys under a prefix, in memory and kept up to date: reading never asks a server. Without a connection it shows
- * the last known values and {@link #state} says so; afterwards it catches up, and listeners hear of what has changed
- * meanwhile. Safe for use by several threads.
+ * An in-memory copy of all keys under a prefix, kept up to date by the servers. Reads never block on the network.
+ *
+ * <p>While the client is disconnected, the view returns the last known values and {@link #state} is {@link
+ * State#STALE}. After reconnecting it catches up and notifies listeners of the changes that it missed.
+ *
+ * <p>Key names are relative to the prefix. A getter with a {@code fallback} returns it if the key does not exist.
+ * Thread-safe.
  */
 public interface ConfigView extends AutoCloseable {
 
-    /** How far the values can be trusted. */
+    /** Freshness of the values. */
     enum State {
-        /** Not all values have been read yet. */
+        /** The initial load has not completed. */
         LOADING,
-        /** Values are up to date, except for the moment that a change needs to travel. */
+        /** Values are up to date, apart from propagation delay. */
         LIVE,
-        /** No connection: these are the last known values. */
+        /** The client is disconnected; the view returns the last known values. */
         STALE,
-        /** Closed; the values no longer change. */
+        /** The view is closed; values no longer change. */
         CLOSED
     }
 
-    /** The prefix, like {@code orders} or {@code orders/db}. */
+    /** Returns the prefix, for example {@code orders} or {@code orders/db}. */
     String prefix();
 
-    /** How far the values can be trusted now. */
+    /** Returns the current freshness of the values. */
     State state();
 
     /**
-     * Since when the values are, if no server has answered yet and they come from the snapshot of an earlier run; empty
-     * as soon as a server has answered. Until then {@link #state} is {@link State#STALE}. See {@link
-     * ClientOptions.Builder#snapshotDir}.
+     * Returns the time of the local snapshot in use, or empty once a server has responded. While a snapshot is in use,
+     * {@link #state} is {@link State#STALE}. See {@link ClientOptions.Builder#snapshotDir}.
      */
     default Optional<Instant> snapshotTime() {
         return Optional.empty();
     }
 
-    /** Keys that have the values of the failover file, see {@link ClientOptions.Builder#failoverFile}; sorted. */
+    /** Returns the sorted keys whose values come from the {@link ClientOptions.Builder#failoverFile failover file}. */
     default Set<String> overridden() {
         return Set.of();
     }
 
     /**
-     * Waits until all values have been read once. With a {@link ClientOptions.Builder#snapshotDir} it takes the
-     * snapshot if no server answers in time.
+     * Blocks until the initial load completes. If no server responds in time and the client has a {@link
+     * ClientOptions.Builder#snapshotDir}, the view loads the local snapshot instead.
      *
+     * @param atMost the maximum time to wait
      * @return this view
-     * @throws ServiceUnavailableException when that takes longer, or the client is closed
+     * @throws ServiceUnavailableException if the wait times out or the client is closed
+     * @throws InterruptedException if the thread is interrupted
      */
     ConfigView ready(Duration atMost) throws InterruptedException;
 
-    /** Completes when all values have been read once; on the client's executor. */
+    /** Returns a {@code CompletionStage} that completes on the client's executor after the initial load. */
     CompletionStage<Void> readyAsync();
 
     /**
-     * A key's value: text in UTF-8, or in UTF-16 if it begins with a byte-order mark.
+     * Returns a key's value, or empty if the key does not exist. The value is decoded as UTF-8, or as UTF-16 if it
+     * starts with a byte order mark.
      *
-     * @throws ConfigFormatException when the value is not text
+     * @throws ConfigFormatException if the value is not text
      */
     Optional<String> get(String key);
 
-    /** A key's value with its version; as {@link #get(String)}. */
+    /**
+     * Returns a key's value with its version, or empty if the key does not exist.
+     *
+     * @throws ConfigFormatException if the value is not text
+     */
     Optional<ConfigEntry> entry(String key);
 
-    /** A key's value as it was published, byte by byte. */
+    /** Returns a key's raw bytes as published, or empty if the key does not exist. */
     default Optional<byte[]> getBytes(String key) {
         return get(key).map(text -> text.getBytes(StandardCharsets.UTF_8));
     }
 
     /**
-     * All keys whose values are text, and these values, as of now, sorted by key. The log names each value once that is
-     * left out, like a file in ISO 8859-1 or GBK; {@link #getBytes} reads it.
+     * Returns a consistent copy of all text values, sorted by key. Values that are not text, such as files in ISO
+     * 8859-1 or GBK, are omitted and logged once; read them with {@link #getBytes}.
      */
     Map<String, String> snapshot();
 
-    /** All keys as of now, sorted, also those whose values are no text. */
+    /** Returns a sorted copy of all keys, including keys whose values are not text. */
     default Set<String> keys() {
         return snapshot().keySet();
     }
 
     /**
-     * A converted value. A value that can't be converted is an error, unless the view has {@link
-     * ViewOptions#withLastGood}. A live {@link #value} never throws: after a bad value it has the last good one.
+     * Returns a key's value converted to {@code type}. For a handle that keeps the last valid value, use {@link
+     * #value(String, Class, Object)}.
      *
-     * @param type     String, Integer, Long, Double, Boolean, Duration, {@link ByteSize}, Path, URI, an enum, or a
-     *                 class that has a static method {@code of}, {@code valueOf} or {@code parse} for a text, like
-     *                 LocalDate
-     * @param fallback what to return when the key does not exist; may be null
-     * @throws ConfigFormatException when the value is not of that type
+     * @param type String, Integer, Long, Double, Boolean, Duration, {@link ByteSize}, Path, URI, an enum, or a class
+     *     with a static {@code of}, {@code valueOf} or {@code parse} method that accepts text, such as LocalDate
+     * @param fallback the result if the key does not exist; may be null
+     * @throws ConfigFormatException if the value is invalid, unless the view has {@link ViewOptions#withLastGood}
      */
     <T extends @Nullable Object> T get(String key, Class<T> type, T fallback);
 
-    /** Text. */
+    /** Returns a key's value as a string. */
     default String getString(String key, String fallback) {
         return get(key, String.class, fallback);
     }
 
-    /** A whole number of 32 bits. */
+    /** Returns a key's value as a 32-bit integer. */
     default int getInt(String key, int fallback) {
         return get(key, Integer.class, fallback);
     }
 
-    /** A whole number of 64 bits. */
+    /** Returns a key's value as a 64-bit integer. */
     default long getLong(String key, long fallback) {
         return get(key, Long.class, fallback);
     }
 
-    /** A number. */
+    /** Returns a key's value as a floating-point number. */
     default double getDouble(String key, double fallback) {
         return get(key, Double.class, fallback);
     }
 
-    /** {@code true} or {@code false}, in any case of letters. */
+    /** Returns a key's value as a boolean: {@code true} or {@code false}, ignoring case. */
     default boolean getBoolean(String key, boolean fallback) {
         return get(key, Boolean.class, fallback);
     }
 
-    /** {@code 250ms}, {@code 2s}, {@code 5m}, {@code 1h}, {@code 7d}, or as in ISO 8601 ({@code PT1M30S}). */
+    /**
+     * Returns a key's value as a duration: {@code 250ms}, {@code 2s}, {@code 5m}, {@code 1h}, {@code 7d}, or ISO 8601
+     * ({@code PT1M30S}).
+     */
     default Duration getDuration(String key, Duration fallback) {
         return get(key, Duration.class, fallback);
     }
 
-    /** One of the constants of an enum, in any case of letters. */
+    /** Returns a key's value as an enum constant, ignoring case. */
     default <E extends Enum<E>> E getEnum(String key, E fallback) {
         return get(key, fallback.getDeclaringClass(), fallback);
     }
 
-    /** An amount of bytes: {@code 512}, {@code 64KB}, {@code 10MB}, {@code 2GB}; a KB has 1,024 bytes. */
+    /**
+     * Returns a key's value as a size: {@code 512} (bytes), {@code 64KB}, {@code 10MB} or {@code 2GB}. One KB is 1,024
+     * bytes.
+     */
     default ByteSize getSize(String key, ByteSize fallback) {
         return get(key, ByteSize.class, fallback);
     }
 
-    /** Texts with commas between them, {@code a, b}; an empty value is an empty list. */
+    /** Returns a comma-separated value, such as {@code a, b}, as a list. An empty value is an empty list. */
     default List<String> getList(String key, List<String> fallback) {
         return getList(key, String.class, fallback);
     }
 
-    /** Values with commas between them, {@code 1, 2}; types as for {@link #get(String, Class, Object)}. */
+    /** Returns a comma-separated value as a list, converting each element like {@link #get(String, Class, Object)}. */
     default <E> List<E> getList(String key, Class<E> type, List<E> fallback) {
         throw new UnsupportedOperationException(getClass().getName() + " has no lists");
     }
 
-    /** A live handle; types as for {@link #get(String, Class, Object)}. */
+    /**
+     * Returns a live handle to a key's value, converted like {@link #get(String, Class, Object)}. If an invalid value
+     * is published, the handle keeps the last valid value and the key is reported as refused.
+     */
     <T extends @Nullable Object> ConfigValue<T> value(String key, Class<T> type, T fallback);
 
     /**
-     * A whole document as one value, with live handles on what stands in it:
+     * Returns a key's value as a document, with live handles to its entries:
      *
      * <pre>{@code
      * ConfigValue<Integer> max = orders.value("app.yaml").at("db.pool.max", int.class, 20);
      * }</pre>
      *
-     * @param key whose name ends in {@code .properties}, {@code .yaml}, {@code .yml} or {@code .json}; but for the
-     *            first, the application needs {@code org.yaml:snakeyaml}
-     * @throws IllegalArgumentException for other names
-     * @throws IllegalStateException    if the library is missing
+     * <p>YAML scalars keep their text and are converted only to the requested type: {@code 020} is 20 as an integer,
+     * and {@code NO} and {@code 1.10} are unchanged as strings. Spring Boot reads them as 16, false and 1.1; quoted
+     * values are the same for both.
+     *
+     * @param key a key ending in {@code .properties}, {@code .yaml}, {@code .yml} or {@code .json}; YAML and JSON
+     *     require {@code org.yaml:snakeyaml}
+     * @throws IllegalArgumentException if the key has another extension
+     * @throws IllegalStateException if SnakeYAML is required and not on the class path
      */
     default ConfigDocument value(String key) {
         throw new UnsupportedOperationException(getClass().getName() + " has no documents");
     }
 
     /**
-     * A live record of the keys below a prefix. It changes as a whole, also when several keys change together:
+     * Binds the keys under a prefix to a live record. The record is replaced atomically, including when one release
+     * changes several keys:
      *
      * <pre>{@code
      * record Pool(@ConfigDefault("20") int maxSize, @ConfigDefault("2s") Duration timeout, List<String> hosts) {}
@@ -179,65 +202,107 @@ public interface ConfigView extends AutoCloseable {
      * pool.get().maxSize();                                // the key pool.max-size
      * }</pre>
      *
-     * <p>Components may be what {@link #get(String, Class, Object)} converts to, further records, {@code List}, {@code
-     * Set} and {@code Map} of these, and {@code Optional}. If a key does not exist, {@link ConfigDefault} counts, or
-     * what the record's constructor without parameters gives the component; {@code Optional} and collections are empty,
-     * a component with an annotation named {@code Nullable} is null, and without any of these the record can't be made.
+     * <p>A component can be any type that {@link #get(String, Class, Object)} supports, another record, or a {@code
+     * List}, {@code Set}, {@code Map} or {@code Optional} of these. If its key does not exist, a component gets its
+     * {@link ConfigDefault} or the value from the record's no-argument constructor. Otherwise {@code Optional} and
+     * collections are empty, a component with an annotation named {@code Nullable} is null, and any other component
+     * fails the binding.
      *
-     * <p>In names, {@code .} and {@code /} lead to the next level. Neither the case of letters nor {@code -} and
-     * {@code _} count: {@code maxSize} has the key {@code max-size}, {@code max_size} or {@code maxSize}, but not
-     * {@code max.size}.
+     * <p>In key names, {@code .} and {@code /} separate levels. Case, {@code -} and {@code _} are ignored: {@code
+     * maxSize} matches {@code max-size}, {@code max_size} and {@code maxSize}, but not {@code max.size}.
      *
-     * <p>If no record can be made of new values, the last good one stays, all of it. The log tells it once without the
-     * values, and the servers are told that the key is refused.
+     * <p>If new values cannot be bound, the handle keeps the last valid record. The failure is logged once, without the
+     * values, and the key is reported as refused.
      *
-     * @param prefix like {@code pool}; "" for all keys of the view
-     * @throws ConfigFormatException    if no record can be made of what the keys hold now
-     * @throws IllegalArgumentException if the record has components of other types
+     * @param prefix for example {@code pool}, or the empty string for all keys of the view
+     * @throws ConfigFormatException if the current values cannot be bound
+     * @throws IllegalArgumentException if the record has a component of an unsupported type
      */
     default <T> ConfigValue<T> bind(String prefix, Class<T> type) {
         throw new UnsupportedOperationException(getClass().getName() + " has no records");
     }
 
     /**
-     * Tells those who publish that this application does not use the present value of a key, and goes on with another.
-     * It counts for that value, until {@link #accept}. Values that can't be converted are refused by
-     * themselves, and so is a change on which a listener fails.
+     * Reports that the application rejects the current value of a key and continues with another value. Non-blocking.
      *
-     * @param reason without the value, which may be a secret; {@link WhyUnused} has others than that it can't be used
+     * <p>The report lasts until the value changes, or until {@link #accept}, {@link #markUnconfirmed} or {@link
+     * #markUnread} replaces it. Values that cannot be converted, and changes for which a listener throws, are reported
+     * automatically.
+     *
+     * @param reason shown to publishers, so it must not contain the value; use {@link WhyUnused#because} to report
+     *     {@code overridden} or {@code restart} instead of {@code refused}
      */
     default void refuse(String key, String reason) {
-        // only servers that push want to know
+        // Only views with delivery reporting have a status.
     }
 
-    /** The application uses the present value of a key after all, which it has refused. */
+    /**
+     * Reports that the application has the current value of a key, but may still use something built from the previous
+     * value. The delivery status is {@code unconfirmed}: {@code latchkey put --wait} succeeds with a warning, and fails
+     * with {@code --strict}. Call {@link #accept} to confirm the value.
+     *
+     * <p>Non-blocking. Replaces an earlier report, and lasts as long as one from {@link #refuse}. Servers that predate
+     * this status report {@code applied}.
+     *
+     * @param reason shown to publishers, so it must not contain the value
+     */
+    default void markUnconfirmed(String key, String reason) {
+        // Only views with delivery reporting have a status.
+    }
+
+    /**
+     * Warns publishers that nothing in the application has read a key, which usually indicates a typo. The delivery
+     * status remains {@code applied}.
+     *
+     * <p>Non-blocking. Replaces an earlier report, and lasts as long as one from {@link #refuse}.
+     *
+     * @param reason shown to publishers, so it must not contain the value
+     */
+    default void markUnread(String key, String reason) {
+        // Only views with delivery reporting have a status.
+    }
+
+    /**
+     * Withdraws a report made with {@link #refuse}, {@link #markUnconfirmed} or {@link #markUnread}. Non-blocking and
+     * idempotent.
+     */
     default void accept(String key) {
-        // as for refuse
+        // Only views with delivery reporting have a status.
     }
 
-    /** The last transaction whose changes this view shows; 0 if none is known. */
+    /** Returns the zxid of the last transaction that this view reflects, or 0 if it is unknown. */
     default long zxid() {
         return 0;
     }
 
-    /** Keys whose present values are not used, with the reasons; {@link WhyUnused#of} tells of which kind each is. */
+    /**
+     * Returns the keys whose current values are not in use, with the reasons. {@link WhyUnused#of} classifies a reason.
+     */
     default Map<String, String> refused() {
         return Map.of();
     }
 
+    /** Returns the keys reported with {@link #markUnconfirmed}, with the reasons. */
+    default Map<String, String> unconfirmed() {
+        return Map.of();
+    }
+
     /**
-     * Calls back on every change after the values have been read for the first time. Changes come in order and without
-     * gaps, but several quick ones may come as one. There is one call at a time, on the client's executor. If a
-     * listener has not returned after a while, the log names it, and the others no longer wait for it.
+     * Registers a listener for changes after the initial load. Changes arrive in order, but rapid changes to one key
+     * may be coalesced. Listeners run one at a time on the client's executor. If a listener blocks for 10 to 20
+     * seconds, it is logged and the other listeners stop waiting for it.
      *
-     * @return closing it ends the calls
+     * @return the registration; close it to remove the listener
      */
     Registration onChange(ConfigListener listener);
 
-    /** As {@link #onChange(ConfigListener)}, one call at a time on an executor of the caller's. */
+    /**
+     * Registers a listener like {@link #onChange(ConfigListener)}, but calls it, one change at a time, on {@code
+     * executor}.
+     */
     Registration onChange(ConfigListener listener, Executor executor);
 
-    /** Stops following; the values stay readable. */
+    /** Stops updating the view. The last values remain readable. Non-blocking and idempotent. */
     @Override
     void close();
 }

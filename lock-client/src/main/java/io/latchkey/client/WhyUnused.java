@@ -1,15 +1,15 @@
 package io.latchkey.client;
 
 /**
- * Why an application does not use a value that is published. Servers know it by the beginning of the reason that {@link
- * ConfigView#refuse} gives.
+ * Why an application does not use a published value. Servers derive it from the prefix of the reason passed to {@link
+ * ConfigView#refuse}.
  */
 public enum WhyUnused {
-    /** It can't be used: somebody has to publish another one. */
+    /** The value is invalid; a different value must be published. */
     REFUSED("", ""),
-    /** Another source of the application counts more. */
+    /** Another configuration source takes precedence. */
     OVERRIDDEN("overridden by ", ""),
-    /** What would use it was made before, and can't change. */
+    /** The value takes effect after a restart. */
     RESTART("needs a restart", ": ");
 
     private final String beginning;
@@ -20,12 +20,12 @@ public enum WhyUnused {
         this.joint = joint;
     }
 
-    /** The whole reason, like {@code overridden by the command line}. */
+    /** Returns the reason to pass to {@link ConfigView#refuse}, for example {@code overridden by the command line}. */
     public String because(String why) {
         return beginning + joint + why;
     }
 
-    /** What a reason means. */
+    /** Classifies a reason. A reason without a known prefix is {@link #REFUSED}. */
     public static WhyUnused of(String reason) {
         if (reason.startsWith(OVERRIDDEN.beginning)) {
             return OVERRIDDEN;

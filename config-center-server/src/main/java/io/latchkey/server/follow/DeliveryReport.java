@@ -1,5 +1,6 @@
 package io.latchkey.server.follow;
 
+import io.latchkey.protocol.DeliveryNote;
 import io.latchkey.server.config.KeyChange;
 import io.latchkey.server.follow.DeliveryTable.Known;
 import io.latchkey.server.follow.Receipt.Presence;
@@ -42,6 +43,8 @@ public record DeliveryReport(List<Client> clients, List<Long> latencies) {
         OVERRIDDEN,
         /** It has another value by a gray release. */
         GRAY,
+        /** The value is bound, but something built from the previous value may still be in use. */
+        UNCONFIRMED,
         APPLIED
     }
 
@@ -74,6 +77,8 @@ public record DeliveryReport(List<Client> clients, List<Long> latencies) {
      * @param sinceMs since when that is so
      * @param refused keys that the application does not use as they are, with the reasons
      * @param others  the same of keys that are not asked for
+     * @param unconfirmed requested keys whose previous value may still be in use
+     * @param unread  requested keys that nothing in the application has read
      * @param gray    keys of which it has another value, each with the number of a gray release
      */
     public record Client(
@@ -82,6 +87,8 @@ public record DeliveryReport(List<Client> clients, List<Long> latencies) {
             long sinceMs,
             List<Refusal> refused,
             List<Refusal> others,
+            List<Refusal> unconfirmed,
+            List<Refusal> unread,
             Map<String, Integer> gray) {}
 
     /** Sorted by application and instance. */
@@ -113,9 +120,18 @@ public record DeliveryReport(List<Client> clients, List<Long> latencies) {
         Map<String, Integer> gray = wanted.gray(known.who());
         List<Refusal> refused = new ArrayList<>();
         List<Refusal> others = new ArrayList<>();
+        List<Refusal> unconfirmed = new ArrayList<>();
+        List<Refusal> unread = new ArrayList<>();
         for (Refusal each : receipt.refused()) {
             Integer version = wanted.version(each.key());
-            if (version == null) {
+            DeliveryNote kind = DeliveryNote.of(each.version(), each.reason());
+            if (kind != null) {
+                Refusal note = new Refusal(each.key(), DeliveryNote.mask(each.version()), kind.decode(each.reason()));
+                if (version != null && (note.isOf(version) || isOfGray(note, gray))) {
+                    (kind == DeliveryNote.UNREAD ? unread : unconfirmed)
+                            .add(new Refusal(note.key(), version, note.reason()));
+                }
+            } else if (version == null) {
                 others.add(each);
             } else if (each.isOf(version) || isOfGray(each, gray)) {
                 refused.add(new Refusal(each.key(), version, each.reason()));
@@ -123,12 +139,15 @@ public record DeliveryReport(List<Client> clients, List<Long> latencies) {
         }
         boolean here = receipt.presence() == Presence.CONNECTED;
         long sinceMs = here ? Math.max(receipt.sinceMs(), last.timeMs()) : receipt.sinceMs();
+        State state = state(receipt, Math.max(last.zxid(), wanted.grayZxid(known)), refused, gray);
         return new Client(
                 known,
-                state(receipt, Math.max(last.zxid(), wanted.grayZxid(known)), refused, gray),
+                state == State.APPLIED && !unconfirmed.isEmpty() ? State.UNCONFIRMED : state,
                 sinceMs,
                 List.copyOf(refused),
                 List.copyOf(others),
+                List.copyOf(unconfirmed),
+                List.copyOf(unread),
                 new TreeMap<>(gray));
     }
 

@@ -40,7 +40,7 @@ public record Receipt(Presence presence, long sinceMs, long zxid, long tookMicro
     }
 
     /**
-     * A value that the application does not use as it was published.
+     * A value that the application does not use as it was published, or a {@link io.latchkey.protocol.DeliveryNote}.
      *
      * @param key relative to its namespace
      * @param version of the value; {@link #GONE} if what it can't do without is the key itself

@@ -2,6 +2,7 @@ package io.latchkey.server.follow;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.latchkey.protocol.DeliveryNote;
 import io.latchkey.server.follow.DeliveryReport.Change;
 import io.latchkey.server.follow.DeliveryReport.State;
 import io.latchkey.server.follow.DeliveryReport.Wanted;
@@ -99,6 +100,41 @@ class DeliveryReportTest {
                 .isEqualTo(State.RESTART);
         assertThat(of(client(1, "db", Presence.CONNECTED, CHANGED, restart, new Refusal("db/max", 1, "no Integer"))))
                 .isEqualTo(State.REFUSED);
+    }
+
+    private static Refusal note(DeliveryNote kind, int version) {
+        return new Refusal("db/url", DeliveryNote.mask(version), kind.encode("bean 'pool'"));
+    }
+
+    @Test
+    void an_unconfirmed_note_applies_to_its_version_and_ranks_below_every_failure() {
+        Refusal note = note(DeliveryNote.UNCONFIRMED, 3);
+        Known known = client(1, "db", Presence.CONNECTED, CHANGED, note);
+        assertThat(of(known)).isEqualTo(State.UNCONFIRMED);
+        assertThat(only(known).unconfirmed()).containsExactly(new Refusal("db/url", 3, "bean 'pool'"));
+        assertThat(only(known).refused()).isEmpty();
+        assertThat(of(client(1, "db", Presence.CONNECTED, CHANGED, note(DeliveryNote.UNCONFIRMED, Refusal.GONE))))
+                .isEqualTo(State.UNCONFIRMED);
+        assertThat(of(client(1, "db", Presence.CONNECTED, CHANGED, note(DeliveryNote.UNCONFIRMED, 2))))
+                .isEqualTo(State.APPLIED);
+        assertThat(of(client(7, "db", Presence.CONNECTED, CHANGED, note))).isEqualTo(State.GRAY);
+        assertThat(of(client(1, "db", Presence.CONNECTED, CHANGED, new Refusal("db/url", 3, "unconfirmed: x"))))
+                .as("a rejection whose reason merely looks like a note")
+                .isEqualTo(State.REFUSED);
+    }
+
+    @Test
+    void an_unread_note_leaves_the_change_applied() {
+        Known known = client(1, "db", Presence.CONNECTED, CHANGED, note(DeliveryNote.UNREAD, 3));
+        assertThat(of(known)).isEqualTo(State.APPLIED);
+        assertThat(only(known).unread()).hasSize(1);
+    }
+
+    @Test
+    void a_server_without_notes_never_matches_one_to_a_version() {
+        for (int version : new int[] {1, 3, Refusal.GONE, Refusal.versionByGray(2)}) {
+            assertThat(note(DeliveryNote.UNCONFIRMED, version).isOf(version)).isFalse();
+        }
     }
 
     @Test

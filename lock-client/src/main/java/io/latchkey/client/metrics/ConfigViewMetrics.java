@@ -15,18 +15,18 @@ import java.util.Locale;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Which versions of configuration an application has, as meters with its {@code prefix}:
+ * Micrometer gauges for one {@link ConfigView}. Every gauge has a {@code prefix} tag. Thread-safe.
  *
  * <table>
- * <caption>Meters</caption>
- * <tr><td>{@code latchkey.client.config.version}</td><td>the version of each {@code key}, as the
- * command line and the UI show it; of the first 1,000 keys</td></tr>
- * <tr><td>{@code latchkey.client.config.refused}</td><td>how many keys have a value that the application can't use, so
- * that it goes on with the one before</td></tr>
- * <tr><td>{@code latchkey.client.config.overridden}</td><td>for how many another source of the application counts
- * more</td></tr>
- * <tr><td>{@code latchkey.client.config.restart}</td><td>how many have a value that it uses after a restart</td></tr>
- * <tr><td>{@code latchkey.client.config.live}</td><td>1 while they are up to date, 0 if they may be stale</td></tr>
+ * <caption>Gauges</caption>
+ * <tr><th>Name</th><th>Value</th></tr>
+ * <tr><td>{@code latchkey.client.config.version}</td><td>Version of each {@code key}, for the first 1,000 keys</td></tr>
+ * <tr><td>{@code latchkey.client.config.refused}</td><td>Number of keys whose value was rejected</td></tr>
+ * <tr><td>{@code latchkey.client.config.overridden}</td><td>Number of keys overridden by another source</td></tr>
+ * <tr><td>{@code latchkey.client.config.restart}</td><td>Number of keys whose value requires a restart</td></tr>
+ * <tr><td>{@code latchkey.client.config.unconfirmed}</td><td>Number of keys whose previous value may still be in
+ * use</td></tr>
+ * <tr><td>{@code latchkey.client.config.live}</td><td>1 while the view is up to date, 0 if it may be stale</td></tr>
  * </table>
  */
 public final class ConfigViewMetrics implements MeterBinder {
@@ -34,12 +34,12 @@ public final class ConfigViewMetrics implements MeterBinder {
 
     private final ConfigView view;
 
-    /** Meters of the keys in one view. */
+    /** Creates the gauges for {@code view}; {@link #bindTo} registers them. */
     public ConfigViewMetrics(ConfigView view) {
         this.view = view;
     }
 
-    /** Follows the view until it is closed. */
+    /** Registers the gauges. They track the view until it is closed. */
     @Override
     public void bindTo(MeterRegistry registry) {
         Tags prefix = Tags.of("prefix", view.prefix());
@@ -51,6 +51,14 @@ public final class ConfigViewMetrics implements MeterBinder {
         count(WhyUnused.REFUSED, "Keys with a value that the application can't use", prefix, registry);
         count(WhyUnused.OVERRIDDEN, "Keys for which another source of the application counts more", prefix, registry);
         count(WhyUnused.RESTART, "Keys with a value that the application uses after a restart", prefix, registry);
+        Gauge.builder(
+                        "latchkey.client.config.unconfirmed",
+                        view,
+                        v -> v.unconfirmed().size())
+                .description("Keys whose previous value may still be in use")
+                .tags(prefix)
+                .strongReference(true)
+                .register(registry);
         MultiGauge versions = MultiGauge.builder("latchkey.client.config.version")
                 .description("Version of a key that the application has")
                 .tags(prefix)

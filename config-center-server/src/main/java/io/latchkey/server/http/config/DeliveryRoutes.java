@@ -45,6 +45,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Whether a change has arrived at the applications. */
 public final class DeliveryRoutes {
+    /** Request header by which the CLI declares that it supports the {@code unconfirmed} state. */
+    private static final String STATES_HEADER = "Latchkey-Delivery-States";
+
     private static final String ZXID = "zxid";
     private static final int WAIT_MS_MAX = 60_000;
     private static final int LOOK_MS = 20;
@@ -98,6 +101,7 @@ public final class DeliveryRoutes {
     private void answer(ApiRequest request) {
         String namespace = request.namespace();
         long wanted = request.query(ZXID, 0L, "a number, as answers to changes have it");
+        boolean olderCli = isOlderCli(request);
         loop.survey(request, tree -> {
             ConfigTree center = new ConfigTree(tree);
             if (!center.hasNamespace(namespace) && deliveries.of(namespace).isEmpty()) {
@@ -112,8 +116,22 @@ public final class DeliveryRoutes {
                     .filter(change ->
                             request.visitor().readsKey(namespace, change.key().key()))
                     .toList();
-            return Reply.ok(report(request.visitor(), center, namespace, readable));
+            JsonObject report = report(request.visitor(), center, namespace, readable);
+            if (olderCli) {
+                String applied = name(State.APPLIED);
+                report.put(applied, report.getInteger(applied) + report.getInteger(name(State.UNCONFIRMED)));
+            }
+            return Reply.ok(report);
         });
+    }
+
+    /**
+     * A CLI that predates {@code unconfirmed} fails {@code put --wait} unless every client is counted as applied. It
+     * gets the count that it always got, so that upgrading the servers does not break pipelines.
+     */
+    private static boolean isOlderCli(ApiRequest request) {
+        String agent = request.header("User-Agent");
+        return agent != null && agent.startsWith("latchkey-cli") && request.header(STATES_HEADER) == null;
     }
 
     /** All that follow something in a namespace, and whether each is up to date. */
@@ -305,6 +323,8 @@ public final class DeliveryRoutes {
                 .put(ZXID, Json.zxid(receipt.zxid()))
                 .put("refused", refused(visitor, namespace, client.refused()))
                 .put("others", refused(visitor, namespace, client.others()))
+                .put("unconfirmed", refused(visitor, namespace, client.unconfirmed()))
+                .put("unread", refused(visitor, namespace, client.unread()))
                 .put("grayValues", grayValues);
     }
 }

@@ -1,6 +1,7 @@
 package io.latchkey.server.cli.config;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.latchkey.server.cli.command.ApiClient;
 import io.latchkey.server.cli.command.ApiCommand;
 import io.latchkey.server.cli.command.KeyName;
 import io.latchkey.server.cli.command.Table;
@@ -15,7 +16,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "delivery",
-        description = "Show whether the last change of a namespace has arrived: which application has it, which not.",
+        description = "Show the delivery status of a namespace's last change for each application instance.",
         footer = {
             "  latchkey delivery orders",
             "  latchkey delivery orders --watch   print it again whenever it changes, until Ctrl-C",
@@ -57,6 +58,32 @@ public final class DeliveryCommand extends ApiCommand {
         }
     }
 
+    /** Requests a delivery report. The header keeps the server from counting unconfirmed clients as applied. */
+    static JsonNode fetch(ApiClient client, String path) throws InterruptedException {
+        return client.send("GET", path, Map.of("Latchkey-Delivery-States", "unconfirmed"), null);
+    }
+
+    /** Returns a warning for each key that connected applications have not read. */
+    static List<String> unreadWarnings(JsonNode report) {
+        Map<String, Integer> applications = new TreeMap<>();
+        int connected = 0;
+        for (JsonNode client : report.path("clients")) {
+            if (!client.path("state").asText().equals("offline")) {
+                connected++;
+                client.path("unread")
+                        .forEach(each -> applications.merge(
+                                each.path("key").asText() + ": "
+                                        + each.path("reason").asText(),
+                                1,
+                                Integer::sum));
+            }
+        }
+        String total = " of " + connected + (connected == 1 ? " application)" : " applications)");
+        return applications.entrySet().stream()
+                .map(each -> Table.printable("WARNING: " + each.getKey() + " (" + each.getValue() + total))
+                .toList();
+    }
+
     /** Asks for what comes after a report. */
     static String next(JsonNode report, int waitMs) {
         return "&known=" + report.path("revision").asText() + "&waitMs=" + waitMs;
@@ -64,7 +91,7 @@ public final class DeliveryCommand extends ApiCommand {
 
     private Answer report() throws InterruptedException {
         String path = KeyName.parsePrefix(namespace).ofNamespace();
-        JsonNode report = client().get(path + "/delivery?" + (zxid == 0 ? "" : "zxid=" + zxid) + known);
+        JsonNode report = fetch(client(), path + "/delivery?" + (zxid == 0 ? "" : "zxid=" + zxid) + known);
         known = next(report, LOOK_MS);
         if (asJson()) {
             return new Answer(report, List.of());
@@ -94,6 +121,7 @@ public final class DeliveryCommand extends ApiCommand {
                 + report.path("pending").asText() + " pending, "
                 + report.path("refused").asText() + " refused, "
                 + report.path("offline").asText() + " offline"
+                + some(report, "unconfirmed", " unconfirmed")
                 + some(report, "gray", " with a gray value")
                 + some(report, "overridden", " overridden")
                 + some(report, "restart", " to restart")
@@ -104,6 +132,7 @@ public final class DeliveryCommand extends ApiCommand {
                     .with("STATE", client -> why(client) + gray(client))
                     .rows(report.path("clients"))
                     .lines());
+            lines.addAll(unreadWarnings(report));
             addOthers(report, lines);
         }
         return lines;
@@ -167,6 +196,9 @@ public final class DeliveryCommand extends ApiCommand {
         client.path("refused")
                 .forEach(each -> reasons.add(
                         each.path("key").asText() + " " + each.path("reason").asText()));
+        client.path("unconfirmed")
+                .forEach(each -> reasons.add(
+                        each.path("key").asText() + ": " + each.path("reason").asText()));
         client.path("grayValues")
                 .forEach(each -> reasons.add(each.path("key").asText() + " has another value by gray release "
                         + each.path("release").asText()));

@@ -9,6 +9,10 @@ import io.latchkey.client.testing.Waiting;
 import io.latchkey.server.cli.CliRun;
 import io.latchkey.server.cli.ThreeNodes;
 import io.latchkey.server.cli.command.ExitCode;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -67,6 +71,52 @@ class DeliveryCommandTest {
             CliRun after = CliRun.of("put", "orders/pool.max", "40", "--wait", PATIENCE, "--api", api);
             assertThat(after.out() + after.err()).contains("3 of 3 applications have version 3");
             applications.forEach(each -> each.client().close());
+        }
+    }
+
+    @Test
+    void an_unconfirmed_change_succeeds_with_a_warning_unless_strict() throws Exception {
+        try (ThreeNodes nodes = new ThreeNodes(dir, Map.of())) {
+            Application shop = Application.start(nodes.clients(1), "shop");
+            ConfigView view = shop.view();
+            view.onChange(change -> {
+                if (change.key().equals("pool.max")) {
+                    view.markUnconfirmed(change.key(), "bean 'pool' was built from the previous value");
+                } else {
+                    view.markUnread(change.key(), "nothing has read it");
+                }
+            });
+            String api = nodes.api(2);
+            assertThat(CliRun.of("put", "orders/pool.max", "1", "--strict", "--api", api)
+                            .exitCode())
+                    .isEqualTo(ExitCode.USAGE);
+            CliRun.of("put", "orders/pool.max", "10", "--api", api);
+            awaitDelivery(api, "1 unconfirmed");
+
+            CliRun put = CliRun.of("put", "orders/pool.max", "20", "--wait", PATIENCE, "--api", api);
+            assertThat(put.exitCode()).as(put.err()).isZero();
+            assertThat(put.out()).contains("1 of 1 application has version 2 (1 unconfirmed)");
+            assertThat(put.err()).contains("WARNING", "unconfirmed: pool.max: bean 'pool'");
+            assertThat(view.refused()).isEmpty();
+
+            HttpRequest olderCli = HttpRequest.newBuilder(URI.create(api + "/api/v1/namespaces/orders/delivery"))
+                    .header("User-Agent", "latchkey-cli/0.1.0-SNAPSHOT")
+                    .build();
+            assertThat(HttpClient.newHttpClient()
+                            .send(olderCli, BodyHandlers.ofString())
+                            .body())
+                    .contains("\"applied\":1", "\"state\":\"unconfirmed\"");
+
+            CliRun strict = CliRun.of("put", "orders/pool.max", "30", "--wait", "300ms", "--strict", "--api", api);
+            assertThat(strict.exitCode()).isEqualTo(ExitCode.FAILED);
+            awaitDelivery(api, "0 applied, 0 pending, 0 refused, 0 offline, 1 unconfirmed");
+            view.accept("pool.max");
+            awaitDelivery(api, "1 applied");
+
+            CliRun typo = CliRun.of("put", "orders/pool.mxa", "30", "--wait", PATIENCE, "--strict", "--api", api);
+            assertThat(typo.exitCode()).as(typo.err()).isZero();
+            assertThat(typo.err()).contains("WARNING: pool.mxa: nothing has read it");
+            shop.client().close();
         }
     }
 

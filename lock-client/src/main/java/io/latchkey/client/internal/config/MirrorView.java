@@ -22,10 +22,12 @@ import io.latchkey.client.internal.value.ListOf;
 import io.latchkey.client.internal.value.Scalars;
 import io.latchkey.client.internal.watch.TreeWatches;
 import io.latchkey.client.session.Loop;
+import io.latchkey.protocol.DeliveryNote;
 import java.lang.reflect.Type;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -63,6 +65,10 @@ public final class MirrorView implements ConfigView {
     private final Layers layers;
     /** What each part of the application refuses. */
     final Refusals refusals = new Refusals(this::present, this::refusalsChanged);
+
+    // Notes do not reject a value, but like rejections they apply only to the value that they were made for.
+    private final Refusals unconfirmed = new Refusals(this::present, this::refusalsChanged);
+    private final Refusals unread = new Refusals(this::present, this::refusalsChanged);
 
     private final Uses uses = new Uses(refusals);
 
@@ -460,11 +466,34 @@ public final class MirrorView implements ConfigView {
     @Override
     public void refuse(String key, String reason) {
         refuse(this, key, reason);
+        unconfirmed.accept(this, key);
+        unread.accept(this, key);
+    }
+
+    @Override
+    public void markUnconfirmed(String key, String reason) {
+        unconfirmed.refuse(this, key, present(key), reason);
+        refusals.accept(this, key);
+        unread.accept(this, key);
+    }
+
+    @Override
+    public void markUnread(String key, String reason) {
+        unread.refuse(this, key, present(key), reason);
+        refusals.accept(this, key);
+        unconfirmed.accept(this, key);
+    }
+
+    @Override
+    public Map<String, String> unconfirmed() {
+        return unconfirmed.reasons();
     }
 
     @Override
     public void accept(String key) {
         refusals.accept(this, key);
+        unconfirmed.accept(this, key);
+        unread.accept(this, key);
     }
 
     /** A part of the application does not use the present value of a key. */
@@ -472,18 +501,31 @@ public final class MirrorView implements ConfigView {
         refusals.refuse(who, key, present(key), reason);
     }
 
-    /** What servers are to hear; the newest values first, since there is a limit. */
+    /**
+     * Builds the entries of a receipt. Receipts are truncated, so the newest values come first, and warnings, which do
+     * not affect the delivery status, come last.
+     */
     private List<FollowRequest.Refused> refusedNow() {
-        Map<String, String> reasons = refused();
-        return reasons.keySet().stream()
-                .sorted(Comparator.comparingLong(key -> -zxidOf(key)))
-                .limit(REFUSED_MAX)
-                .map(key -> {
-                    StoredValue value = published(key);
-                    int version = value == null ? KeyStore.GONE : value.version;
-                    return new FollowRequest.Refused(key, version, reasons.getOrDefault(key, ""));
-                })
-                .toList();
+        Comparator<FollowRequest.Refused> newestFirst = Comparator.comparingLong(entry -> -zxidOf(entry.key()));
+        List<FollowRequest.Refused> entries = new ArrayList<>();
+        refused().forEach((key, reason) -> entries.add(new FollowRequest.Refused(key, versionOf(key), reason)));
+        entries.addAll(notes(DeliveryNote.UNCONFIRMED, unconfirmed));
+        entries.sort(newestFirst);
+        notes(DeliveryNote.UNREAD, unread).stream().sorted(newestFirst).forEach(entries::add);
+        return entries.stream().limit(REFUSED_MAX).toList();
+    }
+
+    private List<FollowRequest.Refused> notes(DeliveryNote kind, Refusals source) {
+        List<FollowRequest.Refused> notes = new ArrayList<>();
+        source.reasons()
+                .forEach((key, text) -> notes.add(
+                        new FollowRequest.Refused(key, DeliveryNote.mask(versionOf(key)), kind.encode(text))));
+        return notes;
+    }
+
+    private int versionOf(String key) {
+        StoredValue value = published(key);
+        return value == null ? KeyStore.GONE : value.version;
     }
 
     private long zxidOf(String key) {
