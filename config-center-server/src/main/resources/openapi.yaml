@@ -2606,6 +2606,7 @@ components:
             offline: {type: integer}
             restart: {type: integer}
             overridden: {type: integer}
+            unconfirmed: {type: integer}
             gray: {type: integer}
             clients:
               type: array
@@ -2652,6 +2653,7 @@ components:
         offline: {type: integer, description: "Clients that were lost in the last ten minutes, and have no successor of the same name"}
         restart: {type: integer, description: Clients that take it when they are started again}
         overridden: {type: integer, description: "Clients in which another source wins, like the command line"}
+        unconfirmed: {type: integer, description: "Clients that have bound the value but may still use something built from the previous one. Absent on older servers"}
         gray: {type: integer, description: Clients that have another value by a gray release}
         latencyMicros:
           type: object
@@ -2675,6 +2677,7 @@ components:
         offline: {type: integer}
         restart: {type: integer}
         overridden: {type: integer}
+        unconfirmed: {type: integer}
         gray: {type: integer}
         clients:
           type: array
@@ -2698,7 +2701,7 @@ components:
           type: object
           additionalProperties: {type: string}
         prefix: {type: string, description: "What the keys begin with that it follows; empty for all"}
-        state: {type: string, enum: [applied, pending, refused, offline, restart, overridden, gray], description: "Later releases may have more"}
+        state: {type: string, enum: [applied, pending, refused, offline, restart, overridden, gray, unconfirmed], description: "Later releases may have more"}
         sinceMs: {$ref: "#/components/schemas/Moment", description: "Since when that is so, to a second"}
         zxid: {$ref: "#/components/schemas/Zxid"}
         refused:
@@ -2707,6 +2710,14 @@ components:
         others:
           type: array
           description: "Keys that the request is not about and that the application does not use as they are published either"
+          items: {$ref: "#/components/schemas/NotInUse"}
+        unconfirmed:
+          type: array
+          description: "Requested keys whose previous value may still be in use"
+          items: {$ref: "#/components/schemas/NotInUse"}
+        unread:
+          type: array
+          description: "Requested keys that nothing in the application has read; a warning that does not affect the state"
           items: {$ref: "#/components/schemas/NotInUse"}
         gray:
           type: array
