@@ -75,6 +75,10 @@ http:
   #port: 8080
   # A port that answers /livez and /readyz alone, at all addresses, to everybody: for those who start and stop servers.
   #healthPort: 8081
+  # Maximum number of connections, and of those that wait in an event stream or long poll. By default both are derived from
+  # the heap size; 'latchkey status' shows them. Probes, metrics and lease renewals are served above the limit.
+  #connectionsMax: 4000
+  #waitingMax: 3750
   # Only who has the administrator's key takes locks away, changes members or moves leadership. The server's user and root
   # have it: it is made at the first start, admin.key in the data directory. To choose one for others, of at least 16
   # characters, put it into a file that only the server and administrators can read.

@@ -3047,6 +3047,12 @@ components:
             dataBytesMax: {type: integer, format: int64, description: "Beyond it, writes that add data are refused: what the smallest heap among the servers can hold"}
             clients: {type: integer, description: Connections of this server}
             clientsMax: {type: integer}
+            httpConnections: {type: integer, description: Open HTTP connections of this server}
+            httpConnectionsMax: {type: integer, description: The setting http.connectionsMax}
+            httpWaiting: {type: integer, description: Open event streams and long polls}
+            httpWaitingMax: {type: integer, description: The setting http.waitingMax}
+            watchBytes: {type: integer, format: int64, description: Memory of watches and subscriptions}
+            watchBytesMax: {type: integer, format: int64}
             shares: {type: object, additionalProperties: {type: integer, format: int64}, description: "Bytes of the heap, by what they are for"}
         divergences: {type: integer, description: How often this process had to start the node anew because its tree differed from the leader's}
         lastDivergence: {type: [string, "null"], description: Where it differed the last time}

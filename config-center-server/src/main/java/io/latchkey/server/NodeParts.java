@@ -181,7 +181,7 @@ final class NodeParts {
                 new SessionIds(config.id()),
                 clients.minSessionTimeoutMs(),
                 clients.maxSessionTimeoutMs(),
-                LeaseService.WAITS_MAX);
+                config.http().limits().streamsMax());
     }
 
     /** Reads what HTTP needs of the data directory, which is already open, and the certificate. Blocks. */

@@ -14,6 +14,7 @@ import io.latchkey.server.http.HealthPort;
 import io.latchkey.server.http.HttpApi;
 import io.latchkey.server.http.request.HttpConfig;
 import io.latchkey.server.http.request.HttpDependencies;
+import io.latchkey.server.http.request.HttpUsage;
 import io.latchkey.server.http.request.OtherClients;
 import io.latchkey.server.lock.LockWatch;
 import io.latchkey.server.loop.AcceptedConnections;
@@ -71,6 +72,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class NodeVerticle extends VerticleBase {
     private static final Logger log = LoggerFactory.getLogger(NodeVerticle.class);
+
+    private static final int DELIVERY_TIDY_MS = 5_000;
 
     private final ServerConfig config;
     private final Machine machine;
@@ -265,7 +268,8 @@ public final class NodeVerticle extends VerticleBase {
                                     parts.signIn(passwords),
                                     engine,
                                     parts.membership(),
-                                    deliveries)
+                                    deliveries,
+                                    room.ledger())
                             .recover(this::withoutClients);
                 })
                 .map(server -> {
@@ -318,7 +322,8 @@ public final class NodeVerticle extends VerticleBase {
                 parts.provider(),
                 attention,
                 past,
-                certificates);
+                certificates,
+                new HttpUsage());
         return vertx.executeBlocking(parts::http)
                 .onSuccess(settings -> {
                     if (settings.tls() != null) {
@@ -352,6 +357,7 @@ public final class NodeVerticle extends VerticleBase {
         OverdueSignIns.end(vertx, context, engine, limits, attention);
         OldHistory.remove(vertx, context, engine);
         SelfCheck.watch(vertx, config.dataDir(), attention);
+        vertx.setPeriodic(DELIVERY_TIDY_MS, timer -> deliveries.tidy());
     }
 
     private Future<Void> withoutHttp(Throwable problem) {

@@ -110,6 +110,9 @@ public record ServerConfig(
 
         private static final int PORT_MAX = 65_535;
 
+        /** By default, one in this many HTTP connections stays available for requests that do not wait. */
+        private static final int NOT_WAITING_PARTS = 16;
+
         ServerConfig read() throws ConfigException {
             int id = settings.get(Settings.ID);
             checkSessionTimeouts();
@@ -211,12 +214,17 @@ public record ServerConfig(
                             settings.get(Settings.HTTP_TOKEN_DAYS),
                             settings.get(Settings.HTTP_TOKEN_DAYS_MAX),
                             settings.get(Settings.HTTP_OIDC_TOKEN_DAYS)));
-            HttpLimits limits = HttpLimits.DEFAULT.withMemory(memory.http());
+            boolean tls = settings.find(Settings.HTTP_TLS_CERTIFICATE.file()) != null;
+            int connections =
+                    Objects.requireNonNullElse(settings.find(Settings.HTTP_CONNECTIONS_MAX), memory.httpClients(tls));
+            int waiting = Objects.requireNonNullElse(
+                    settings.find(Settings.HTTP_WAITING_MAX), connections - connections / NOT_WAITING_PARTS);
+            HttpLimits limits = HttpLimits.DEFAULT.withMemory(memory.http()).withConnections(connections, waiting);
             return new HttpConfig(
                     settings.get(Settings.HTTP_ADDRESS),
                     settings.get(Settings.HTTP_PORT),
                     eventLoops(),
-                    centers.served().isEmpty() ? limits : limits.withPolls(),
+                    limits,
                     adminKey,
                     null,
                     lasting,

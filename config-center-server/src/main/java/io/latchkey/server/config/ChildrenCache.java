@@ -2,6 +2,7 @@ package io.latchkey.server.config;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import io.latchkey.server.loop.MemoryBudget;
 import io.latchkey.zab.tree.ZNode;
 import java.util.function.Function;
 
@@ -12,7 +13,8 @@ import java.util.function.Function;
  */
 final class ChildrenCache<T> {
     /** Entries of all results together. */
-    private static final int ENTRIES_MAX = 1_000_000;
+    private static final int ENTRIES_MAX =
+            (int) Math.min(1_000_000, MemoryBudget.ofProcess().heapBytes() / 2_048);
 
     private final Cache<ZNode, T[]> found = Caffeine.newBuilder()
             .weakKeys()

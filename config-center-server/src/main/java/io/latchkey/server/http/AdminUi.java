@@ -103,7 +103,7 @@ final class AdminUi {
             response.putHeader("Content-Encoding", "gzip");
         }
         response.putHeader("Content-Type", file.type());
-        Responses.end(request, zip ? file.zipped() : file.plain());
+        Responses.end(context, zip ? file.zipped() : file.plain());
     }
 
     private static boolean takesGzip(@Nullable String acceptEncoding) {

@@ -39,7 +39,9 @@ import io.latchkey.server.http.request.HttpLimits;
 import io.latchkey.server.http.request.HttpLoop;
 import io.latchkey.server.http.request.Need;
 import io.latchkey.server.http.request.OtherCenters.OtherCenter;
+import io.latchkey.server.http.request.PendingOutput;
 import io.latchkey.server.http.request.Problem;
+import io.latchkey.server.http.request.RequestLimiter;
 import io.latchkey.server.http.request.RequestTrace;
 import io.latchkey.server.http.request.Responses;
 import io.latchkey.server.http.request.TrustedProxies;
@@ -74,6 +76,7 @@ final class ApiRouter {
     private final AccessCheck accessCheck;
     private final LostClients lostClients;
     private final List<Endpoint> endpoints;
+    private final RequestLimiter limiter;
 
     /** @param others of clients that don't know the API, and that the OpenAPI document does not tell of */
     ApiRouter(Vertx vertx, HttpContext shared, HttpLoop loop, FeedHub events, List<Endpoint> others) {
@@ -82,11 +85,13 @@ final class ApiRouter {
         this.accessCheck = new AccessCheck(loop);
         this.lostClients = new LostClients(shared.config().clientsOf().served());
         this.guard = new CrossSiteGuard(shared.config(), accessCheck::isOpen);
-        EventRoutes streams = new EventRoutes(
-                events, shared.streams(), shared.config().limits().streamsMax());
+        EventRoutes streams = new EventRoutes(events);
         List<Endpoint> all = new ArrayList<>(endpoints(loop, streams, shared.openApi()));
         all.addAll(others);
         this.endpoints = List.copyOf(all);
+        PendingOutput output = new PendingOutput(shared.dependencies().ledger());
+        vertx.setPeriodic(PendingOutput.SWEEP_MS, timer -> output.sweep());
+        this.limiter = new RequestLimiter(loop, output, endpoints);
     }
 
     /** All operations: what the OpenAPI document describes. */
@@ -126,13 +131,14 @@ final class ApiRouter {
         Router router = Router.router(vertx);
         Map<Integer, BodyHandler> bodies = new HashMap<>();
         router.route().handler(RequestTrace::take);
-        router.route().handler(shared.limiter()::enter);
+        router.route().handler(limiter::enter);
         router.route().handler(guard::check);
         for (Endpoint endpoint : endpoints) {
             router.route(endpoint.method(), endpoint.route()).handler(context -> accessCheck.check(context, endpoint));
             if (endpoint.writes()) {
-                router.route(endpoint.method(), endpoint.route()).handler(context -> checkContent(context, endpoint));
                 int bytesMax = endpoint.content().bytesMax(shared.config().limits());
+                router.route(endpoint.method(), endpoint.route())
+                        .handler(context -> checkContent(context, endpoint, bytesMax));
                 router.route(endpoint.method(), endpoint.route())
                         .handler(bodies.computeIfAbsent(
                                 bytesMax, max -> BodyHandler.create(false).setBodyLimit(max)));
@@ -151,9 +157,10 @@ final class ApiRouter {
         return router;
     }
 
-    private static void checkContent(RoutingContext context, Endpoint endpoint) {
+    private static void checkContent(RoutingContext context, Endpoint endpoint, int bytesMax) {
         try {
             endpoint.content().check(context.request());
+            RequestLimiter.expectBody(context, bytesMax);
         } catch (Problem refusal) {
             Responses.fail(context, refusal);
             return;
@@ -162,6 +169,7 @@ final class ApiRouter {
     }
 
     private static void perform(RoutingContext context, Endpoint endpoint) {
+        RequestLimiter.bodyRead(context);
         RequestTrace.of(context).during(() -> {
             try {
                 endpoint.action().perform(new ApiRequest(context, endpoint));
@@ -236,7 +244,7 @@ final class ApiRouter {
 
     private static void sendOpenApi(ApiRequest request, Buffer document) {
         request.context().response().putHeader("Content-Type", "application/yaml");
-        Responses.end(request.context().request(), document);
+        Responses.end(request.context(), document);
     }
 
     /**

@@ -8,15 +8,16 @@ import io.latchkey.server.access.TlsFault;
 import io.latchkey.server.config.ChangeIndex;
 import io.latchkey.server.config.KeyIndex;
 import io.latchkey.server.follow.FeedHub;
+import io.latchkey.server.http.request.ConnectionGate;
 import io.latchkey.server.http.request.HttpConfig;
 import io.latchkey.server.http.request.HttpDependencies;
 import io.latchkey.server.http.request.HttpLoop;
 import io.latchkey.server.http.request.HttpReads;
 import io.latchkey.server.http.request.OtherClients;
 import io.latchkey.server.http.request.Problem;
-import io.latchkey.server.http.request.RequestLimiter;
 import io.latchkey.server.loop.AcceptedConnections;
-import io.latchkey.server.loop.Attention;
+import io.latchkey.server.loop.MemoryBudget;
+import io.latchkey.server.loop.MemoryLedger;
 import io.latchkey.server.loop.QuietLog;
 import io.latchkey.server.loop.SharedPort;
 import io.latchkey.server.peer.PeerAddress;
@@ -36,9 +37,8 @@ import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Predicate;
+import java.util.function.BooleanSupplier;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
@@ -62,6 +62,10 @@ public final class HttpApi {
      * @return fails if the port is busy or not allowed
      */
     public static Future<HttpApi> start(Vertx vertx, HttpConfig config, HttpDependencies dependencies) {
+        MemoryLedger ledger = dependencies.ledger();
+        ledger.httpBodies.setLimit(config.limits().memoryBytes());
+        long configured = (long) config.limits().connectionsMax() * MemoryBudget.httpClientBytes(config.tls() != null);
+        ledger.httpClients.setLimit(Math.max(ledger.httpClients.limit(), configured));
         return vertx.executeBlocking(() -> new HttpContext(
                         config,
                         dependencies,
@@ -69,8 +73,6 @@ public final class HttpApi {
                         openApi(),
                         new KeyIndex(),
                         new ChangeIndex(),
-                        new RequestLimiter(new AtomicInteger(), new AtomicLong(), config.limits()),
-                        new AtomicInteger(),
                         new AtomicLong(),
                         OtherClients.of(config.clientsOf().served(), dependencies),
                         new SharedPort(vertx, config.port()),
@@ -93,16 +95,18 @@ public final class HttpApi {
         if (connections != null) {
             boolean tls = config.tls() != null;
             OtherScheme strangers = new OtherScheme(vertx.getOrCreateContext(), tls);
-            int max = config.limits().connectionsMax();
-            Attention attention = shared.dependencies().attention();
-            connections.guard(
-                    shared.port().actual(), new ConnectionLimit("the HTTP port", max, attention).and(accepted -> {
-                                accepted.pipeline().addFirst(new FirstByte(tls, strangers));
-                                return true;
-                            }));
+            HttpDependencies server = shared.dependencies();
+            BooleanSupplier hasDescriptors = () -> connections.descriptors().hasRoom(false);
+            ConnectionGate gate = new ConnectionGate("the HTTP port", false, config, server, hasDescriptors);
+            server.usage().countConnections(gate::open);
+            connections.guard(shared.port().actual(), gate.and(accepted -> {
+                accepted.pipeline().addFirst(new FirstByte(tls, strangers));
+                return true;
+            }));
             if (shared.nacosPort().actual() != 0) {
                 connections.guard(
-                        shared.nacosPort().actual(), new ConnectionLimit("http.nacosGrpcPort", max, attention));
+                        shared.nacosPort().actual(),
+                        new ConnectionGate("http.nacosGrpcPort", true, config, server, hasDescriptors));
             }
         }
     }
@@ -129,39 +133,6 @@ public final class HttpApi {
     /** Ends event streams, closes connections and frees the port. */
     public Future<Void> close() {
         return vertx.undeploy(deployment);
-    }
-
-    /** Refuses connections to a port beyond a number, and says so now and then. One thread at a time. */
-    static final class ConnectionLimit implements Predicate<Channel> {
-        private final QuietLog refusals = new QuietLog(ConnectionLimit.class);
-        private final AtomicInteger open = new AtomicInteger();
-        private final String port;
-        private final int max;
-        private final Attention attention;
-
-        /**
-         * @param port      as people call it
-         * @param attention is told of refusals
-         */
-        ConnectionLimit(String port, int max, Attention attention) {
-            this.port = port;
-            this.max = max;
-            this.attention = attention;
-        }
-
-        @Override
-        public boolean test(Channel accepted) {
-            if (open.get() >= max) {
-                String refusal = "Too many connections to " + port + " - max is " + max + "; closing one from "
-                        + accepted.remoteAddress();
-                refusals.warn("connections", refusal);
-                attention.happens("connections to " + port, refusal);
-                return false;
-            }
-            open.incrementAndGet();
-            accepted.closeFuture().addListener(closed -> open.decrementAndGet());
-            return true;
-        }
     }
 
     /** Tells those who use {@code http://} where {@code https://} is right, or the other way round. Any thread. */
@@ -333,8 +304,7 @@ public final class HttpApi {
      * What the event loops of one HTTP server have in common.
      *
      * @param openApi the API's description, as it is served
-     * @param limiter of requests under way
-     * @param streams event streams open now
+     *
      * @param shown newest zxid that any client was told of
      * @param otherClients those of other configuration centers
      * @param port where HTTP is served
@@ -347,8 +317,7 @@ public final class HttpApi {
             Buffer openApi,
             KeyIndex keys,
             ChangeIndex history,
-            RequestLimiter limiter,
-            AtomicInteger streams,
+
             AtomicLong shown,
             OtherClients.ForLoops otherClients,
             SharedPort port,

@@ -13,8 +13,6 @@ import java.util.concurrent.Semaphore;
  * @param freeWaits how many more of them there may be now
  */
 public record LeaseService(SessionIds ids, int ttlMsMin, int ttlMsMax, int waitsMax, Semaphore freeWaits) {
-    /** Requests for locks that are under way at a time, by default. */
-    public static final int WAITS_MAX = 500;
 
     public LeaseService(SessionIds ids, int ttlMsMin, int ttlMsMax, int waitsMax) {
         this(ids, ttlMsMin, ttlMsMax, waitsMax, new Semaphore(waitsMax));

@@ -61,7 +61,7 @@ public final class FileDescriptors {
      * @param first whether it is of those that come first: half of what is kept is for them too, so that a server can
      *              be asked what is wrong when it is full of clients
      */
-    boolean hasRoom(boolean first) {
+    public boolean hasRoom(boolean first) {
         return max == 0 || inUse() < max - (first ? kept / 2 : kept);
     }
 

@@ -1,6 +1,7 @@
 package io.latchkey.server.ops;
 
 import io.latchkey.server.loop.MemoryBudget;
+import io.latchkey.server.loop.MemoryLedger;
 import io.latchkey.zab.core.QuorumConfig;
 import io.latchkey.zab.tree.DataTree;
 import java.util.Map;
@@ -18,6 +19,7 @@ public final class DataRoom {
     private static final long MB = 1_000_000;
 
     private final MemoryBudget budget;
+    private final MemoryLedger ledger;
 
     /** The last known data limit of each other server. */
     private final Map<Integer, Long> others = new ConcurrentHashMap<>();
@@ -27,6 +29,12 @@ public final class DataRoom {
     /** @param budget the budget of this server */
     public DataRoom(MemoryBudget budget) {
         this.budget = budget;
+        this.ledger = new MemoryLedger(budget);
+    }
+
+    /** The memory usage of this server in addition to the data. */
+    public MemoryLedger ledger() {
+        return ledger;
     }
 
     public MemoryBudget budget() {

@@ -130,6 +130,15 @@ public final class Settings {
             "http.healthPort",
             Kind.port(),
             "port that answers /livez and /readyz alone, to everybody and in clear text; without it there is none");
+    public static final Setting<Integer> HTTP_CONNECTIONS_MAX = setting(
+            "http.connectionsMax",
+            Kind.small(1, 10_000_000),
+            "maximum number of HTTP connections, and of requests in progress; by default derived from the heap size");
+    public static final Setting<Integer> HTTP_WAITING_MAX = setting(
+            "http.waitingMax",
+            Kind.small(1, 10_000_000),
+            "maximum number of event streams and long polls, and of lock requests; by default 15/16 of"
+                    + " http.connectionsMax");
     public static final Setting<Path> HTTP_ADMIN_KEY_FILE = path(
             "http.adminKeyFile",
             "file with the key without which nobody takes locks away or changes members; without it, the server"

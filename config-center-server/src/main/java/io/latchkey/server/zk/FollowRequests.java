@@ -16,6 +16,7 @@ import io.latchkey.server.follow.FollowingClient;
 import io.latchkey.server.follow.GrayReleases;
 import io.latchkey.server.follow.Overlay;
 import io.latchkey.server.follow.Receipt;
+import io.latchkey.server.follow.SubscriptionCharge;
 import io.latchkey.zab.tree.AccessRules;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.Caller;
@@ -62,7 +63,12 @@ final class FollowRequests {
         } else if (followers.size() >= FEEDS_MAX && !followers.containsKey(r.id())) {
             answer(xid, ErrorCode.THROTTLED);
         } else {
-            KeyFollower follower = new KeyFollower(this, who, r.held());
+            SubscriptionCharge charge = new SubscriptionCharge(loop.memory.ledger.watches, who);
+            if (!charge.tryCharge(List.of())) {
+                answer(xid, ErrorCode.THROTTLED);
+                return;
+            }
+            KeyFollower follower = new KeyFollower(this, who, r.held(), charge);
             KeyFollower before = followers.put(r.id(), follower);
             if (before != null) {
                 before.leave(false);
@@ -100,6 +106,10 @@ final class FollowRequests {
 
     void taken(int xid, ClientRequest.Taken r) {
         KeyFollower follower = followers.get(r.id());
+        if (follower != null && !follower.charge.tryCharge(r.refused())) {
+            answer(xid, ErrorCode.THROTTLED);
+            return;
+        }
         if (follower != null) {
             follower.taken(r);
         }
@@ -146,7 +156,14 @@ final class FollowRequests {
     }
 
     boolean isFull() {
-        return !replies.isWritable();
+        if (!replies.isWritable()) {
+            return true;
+        }
+        boolean full = loop.memory.ledger.responses.isFull() && loop.memory.ledger.sendBuffers.isFull();
+        if (full) {
+            loop.memory.await(processor.connection);
+        }
+        return full;
     }
 
     ReadScope scope() {
@@ -161,7 +178,7 @@ final class FollowRequests {
         KeyFollower follower = followers.get(id);
         boolean replaced = first && follower != null && follower.isReplaced();
         int flags = (first ? Extension.FIRST : 0) | (last ? Extension.LAST : 0) | (replaced ? Extension.REPLACED : 0);
-        replies.event(zxid, EVENT_BYTES + keys.length, out -> out.pushed(zxid, id, flags, keys));
+        replies.event(zxid, EVENT_BYTES + keys.length, keys, out -> out.pushed(zxid, id, flags, keys));
         loop.later(processor.connection);
     }
 
@@ -185,6 +202,7 @@ final class FollowRequests {
         private final FollowRequests connection;
         private final FollowingClient who;
         private final Feed feed;
+        private final SubscriptionCharge charge;
         /** The gray releases that this client gets. */
         private final Overlay overlay;
 
@@ -212,7 +230,8 @@ final class FollowRequests {
         private long skippedZxid;
         private ClientRequest.@Nullable Taken taken;
 
-        KeyFollower(FollowRequests connection, FollowingClient who, long held) {
+        KeyFollower(FollowRequests connection, FollowingClient who, long held, SubscriptionCharge charge) {
+            this.charge = charge;
             this.connection = connection;
             this.who = who;
             scope = connection.scope();
@@ -287,6 +306,7 @@ final class FollowRequests {
             restart = null;
             connection.hub().remove(feed);
             connection.left(who, byItself);
+            connection.loop.followerLeft(charge);
         }
 
         /** The client has read something. */

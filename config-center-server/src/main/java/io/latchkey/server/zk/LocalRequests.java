@@ -141,7 +141,7 @@ final class LocalRequests {
         byte[] data = use == null ? data(seen, r.path(), node) : use.getBytes(StandardCharsets.UTF_8);
         Stat stat = seen.stat(r.path(), node);
         Stat told = use == null ? stat : stat.withDataLength(use.length());
-        replies.answer(zxid, out -> out.data(xid, zxid, data, told));
+        replies.answer(zxid, data, out -> out.data(xid, zxid, data, told));
     }
 
     /** A folder has no value to read. */
@@ -310,7 +310,14 @@ final class LocalRequests {
     }
 
     private @Nullable ErrorCode watchProblem(String path, boolean watch) {
-        return watch ? loop.watches.problem(path, processor) : null;
+        ErrorCode problem = watch ? loop.watches.problem(path, processor) : null;
+        if (problem == ErrorCode.THROTTLED) {
+            loop.refuses(
+                    "watches",
+                    "Rejecting a watch of " + processor.connection.address
+                            + ": the watch limit of the connection or the server is reached; see 'latchkey memory'");
+        }
+        return problem;
     }
 
     private void answer(int xid, ErrorCode err) {

@@ -1,6 +1,8 @@
 package io.latchkey.server.zk;
 
 import io.latchkey.protocol.ErrorCode;
+import io.latchkey.server.loop.BufferCharge;
+import io.latchkey.server.loop.MemoryLedger;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -11,98 +13,189 @@ import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends a connection its answers and events, in the order in which they were decided. While the client reads them, they
- * are collected, so that everything of one turn leaves in one write. While it does not, they are kept unencoded, mostly
- * as parts of an immutable tree, and written when there is room.
+ * Sends the responses and events of one connection in order. While the client keeps up, the frames of one turn are
+ * gathered into one write. While it does not, or while the server's send buffers are full, frames are queued unencoded,
+ * mostly as references into an immutable tree.
  *
- * <p>Belongs to its connection's loop.
+ * <p>Confined to the connection's event loop.
  */
 final class ReplyStream {
-    /** One frame whose content is decided. It is the same whenever it is written. */
+
+    /** A frame whose content is decided: it encodes to the same bytes each time. */
     interface Frame {
         void writeTo(ReplyCodec out);
     }
 
-    private record Held(long zxid, int bytes, Frame frame) {}
+    /**
+     * @param eventBytes the memory of an event, including its payload; 0 for a response
+     * @param payload the value that the frame contains, or null
+     */
+    private record Held(long zxid, int eventBytes, byte @Nullable [] payload, Frame frame) {
+        int payloadBytes() {
+            return payload == null ? 0 : payload.length;
+        }
+
+        /** The payload if it is large enough to be charged once for all connections. */
+        byte @Nullable [] shared() {
+            return payloadBytes() > BufferCharge.SMALL_BYTES ? payload : null;
+        }
+
+        int ownBytes() {
+            return Math.max(eventBytes, HELD_BYTES + payloadBytes()) - (shared() == null ? 0 : payloadBytes());
+        }
+    }
 
     private static final int START_BYTES = 512;
-    /**
-     * Collected bytes are sent when there are more than this, even before the turn ends, so that it shows early how far
-     * the client is behind.
-     */
+    private static final int HELD_BYTES = 128;
+
+    /** Gathered bytes are sent before the end of the turn above this size, so that a slow client is noticed early. */
     private static final int GATHERED_BYTES_MAX = 64 << 10;
 
     private final Channel channel;
     private final ConnectionFigures figures;
     private final ZkLoop loop;
+    private final ZkConnection connection;
+    private final MemoryLedger ledger;
+    private final BufferCharge bufferCharge;
+    private final BufferCharge heldCharge;
+
     /**
-     * Frames that wait. The number of answers is limited, since no new request is taken while something waits here. The
-     * number of events is limited by {@link #unsentBytes}, which {@link RequestProcessor} checks. Null before the first
-     * one, since most clients read at once.
+     * Queued frames; null until the first one. Responses are bounded because no request is read while frames are queued.
+     * Events are bounded by {@link #isTooFarBehind}.
      */
     private @Nullable Deque<Held> held;
 
-    private long heldBytes;
+    private long heldEventBytes;
+    private long heldOwnBytes;
     private @Nullable ByteBuf gathered;
+
+    /** The capacity of the buffers that the socket has not accepted yet. */
+    private long inFlightBytes;
+
+    private long completedWrites;
+
+    /** Whether the first queued frame waits for send buffer memory. */
+    private boolean blocked;
+
     private boolean closing;
 
-    ReplyStream(Channel channel, ConnectionFigures figures, ZkLoop loop) {
+    ReplyStream(Channel channel, ConnectionFigures figures, ZkLoop loop, ZkConnection connection) {
         this.channel = channel;
         this.figures = figures;
         this.loop = loop;
+        this.connection = connection;
+        this.ledger = loop.memory.ledger;
+        this.bufferCharge = new BufferCharge(ledger.sendBuffers);
+        this.heldCharge = new BufferCharge(ledger.responses);
     }
 
-    /** An answer that is nothing but a header. */
+    /** Sends a response that consists of a header only. */
     void answer(int xid, long zxid, ErrorCode err) {
         answer(zxid, out -> out.header(xid, zxid, err));
     }
 
-    /** @param zxid of its header */
+    /** Sends a response with this zxid in its header. */
     void answer(long zxid, Frame frame) {
-        event(zxid, 0, frame);
+        event(zxid, 0, null, frame);
     }
 
-    /**
-     * An event, or another frame that is no answer.
-     *
-     * @param zxid of its header
-     * @param bytes the memory that it takes while it waits
-     */
+    /** Sends a response that contains a value. */
+    void answer(long zxid, byte @Nullable [] payload, Frame frame) {
+        event(zxid, 0, payload, frame);
+    }
+
+    /** Sends an event that uses this many bytes while it is queued. */
     void event(long zxid, int bytes, Frame frame) {
-        if (isWritable()) {
-            write(zxid, bytes > 0, frame);
-        } else {
+        event(zxid, bytes, null, frame);
+    }
+
+    /** Sends an event that contains a value, which other connections may share. */
+    void event(long zxid, int bytes, byte @Nullable [] payload, Frame frame) {
+        if (!isWritable() || !tryWrite(zxid, bytes > 0, payload, frame)) {
+            Held next = new Held(zxid, bytes, payload, frame);
             held = held == null ? new ArrayDeque<>() : held;
-            held.add(new Held(zxid, bytes, frame));
-            heldBytes += bytes;
+            held.add(next);
+            count(next, 1);
         }
     }
 
-    private void write(long zxid, boolean event, Frame frame) {
-        JuteWriter out = writer();
-        int start = out.position();
-        frame.writeTo(loop.codec);
-        sent(zxid);
-        loop.traffic.sentBytes(out.since(start), event);
+    private void count(Held frame, int sign) {
+        heldEventBytes += (long) sign * frame.eventBytes();
+        heldOwnBytes += (long) sign * frame.ownBytes();
+        heldCharge.resize(heldOwnBytes);
+        byte[] shared = frame.shared();
+        if (shared != null && sign > 0) {
+            loop.memory.retain(shared);
+        } else if (shared != null) {
+            loop.memory.release(shared);
+        }
     }
 
-    /** To be called for each frame that was written to {@link #writer} directly. */
+    /** While the send buffers are full, a connection may buffer only a few small frames, such as lock grants. */
+    private boolean tryWrite(long zxid, boolean event, byte @Nullable [] payload, Frame frame) {
+        boolean full = ledger.sendBuffers.isFull();
+        if (full && payload != null && payload.length > BufferCharge.SMALL_BYTES) {
+            return block();
+        }
+        ByteBuf buffer = gathered();
+        JuteWriter out = loop.writer.reset(buffer);
+        int start = out.position();
+        frame.writeTo(loop.codec);
+        if (full && inFlightBytes + out.position() > BufferCharge.SMALL_BYTES) {
+            buffer.writerIndex(start);
+            gathered = start == 0 ? null : channel.alloc().buffer(start).writeBytes(buffer);
+            buffer.release();
+            chargeBuffers();
+            return block();
+        }
+        sent(zxid);
+        loop.traffic.sentBytes(out.since(start), event);
+        chargeBuffers();
+        return true;
+    }
+
+    private boolean block() {
+        blocked = true;
+        loop.memory.await(connection);
+        return false;
+    }
+
+    /** Whether a queued frame waits for send buffer memory, and none is available. */
+    boolean isBlocked() {
+        return blocked && ledger.sendBuffers.isFull();
+    }
+
+    /** Makes the next turn try the queued frames again. */
+    void unblock() {
+        blocked = false;
+    }
+
+    private void chargeBuffers() {
+        ByteBuf out = gathered;
+        bufferCharge.resize(inFlightBytes + (out == null ? 0 : out.capacity()));
+    }
+
+    /** Counts a frame that was written directly to {@link #writer}. */
     void sent(long zxid) {
         figures.sent(zxid);
         loop.traffic.sent();
     }
 
-    /** Where to write the next frame directly. Only for one frame, and only while nothing waits. */
+    /** The writer for one frame. It must be used only while no frames are queued. */
     JuteWriter writer() {
+        return loop.writer.reset(gathered());
+    }
+
+    private ByteBuf gathered() {
         ByteBuf out = gathered;
         if (out == null) {
             out = channel.alloc().buffer(START_BYTES);
             gathered = out;
         }
-        return loop.writer.reset(out);
+        return out;
     }
 
-    /** Whether the client reads what it is sent. While it does not, no more requests should be taken. */
+    /** Whether the client keeps up. No requests should be read while it does not. */
     boolean isWritable() {
         writeHeld();
         return isAllWritten() && hasRoom();
@@ -113,10 +206,11 @@ final class ReplyStream {
     }
 
     private void writeHeld() {
-        while (held != null && !held.isEmpty() && hasRoom()) {
-            Held next = held.remove();
-            heldBytes -= next.bytes();
-            write(next.zxid(), next.bytes() > 0, next.frame());
+        while (held != null && !held.isEmpty() && !blocked && hasRoom()) {
+            Held next = held.element();
+            if (tryWrite(next.zxid(), next.eventBytes() > 0, next.payload(), next.frame())) {
+                count(held.remove(), -1);
+            }
         }
     }
 
@@ -128,23 +222,40 @@ final class ReplyStream {
         return channel.isWritable();
     }
 
-    /** Bytes that the client has not read yet, and those of events that wait. */
-    long unsentBytes() {
+    /** Whether the unsent events exceed the limit of the connection, or its share while the server's limit is reached. */
+    boolean isTooFarBehind(long bytesMax) {
+        if (heldEventBytes > 0
+                && heldCharge.bytes() > 0
+                && ledger.responses.isFull()
+                && (heldCharge.bytes() > GATHERED_BYTES_MAX || ledger.responses.isOverdrawn())) {
+            ledger.responses.rejected();
+            return true;
+        }
         ChannelOutboundBuffer sending = channel.unsafe().outboundBuffer();
-        long bytes = heldBytes + (sending == null ? 0 : sending.totalPendingWriteBytes());
-        return gathered == null ? bytes : bytes + gathered.readableBytes();
+        long bytes = heldEventBytes + (sending == null ? 0 : sending.totalPendingWriteBytes());
+        return bytes + (gathered == null ? 0 : gathered.readableBytes()) > bytesMax;
+    }
+
+    /** Whether a write is in progress and the connection holds memory that others need. */
+    boolean holdsScarceMemory() {
+        return inFlightBytes > 0
+                && ((bufferCharge.bytes() > 0 && ledger.sendBuffers.isUnderPressure())
+                        || (!isAllWritten() && ledger.responses.isUnderPressure()));
+    }
+
+    /** A number that changes whenever the socket accepts bytes. */
+    long progress() {
+        ChannelOutboundBuffer sending = channel.unsafe().outboundBuffer();
+        return (completedWrites << Integer.SIZE) + (sending == null ? 0 : sending.currentProgress());
     }
 
     /** Ends a turn. */
     void flush() {
         writeHeld();
+        send();
         if (closing && isAllWritten()) {
             closing = false;
-            ByteBuf out = gathered;
-            gathered = null;
-            channel.writeAndFlush(out == null ? Unpooled.EMPTY_BUFFER : out).addListener(ChannelFutureListener.CLOSE);
-        } else {
-            send();
+            channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
         }
     }
 
@@ -153,23 +264,45 @@ final class ReplyStream {
         if (out != null) {
             gathered = null;
             figures.flushed();
-            channel.writeAndFlush(out).addListener(ChannelFutureListener.CLOSE_ON_FAILURE);
+            int bytes = out.capacity();
+            inFlightBytes += bytes;
+            chargeBuffers();
+            channel.writeAndFlush(out).addListener(write -> written(bytes, write.isSuccess()));
         }
     }
 
-    /** Closes the connection when everything is written. */
+    private void written(int bytes, boolean succeeded) {
+        boolean charged = bufferCharge.bytes() > 0;
+        inFlightBytes -= bytes;
+        completedWrites++;
+        chargeBuffers();
+        if (!succeeded) {
+            channel.close().addListener(ChannelFutureListener.FIRE_EXCEPTION_ON_FAILURE);
+        } else if (blocked && inFlightBytes == 0) {
+            connection.resumeLater(); // small frames fit again
+        }
+        if (charged) {
+            loop.memory.freed();
+        }
+    }
+
+    /** Closes the connection after all frames are written. */
     void flushAndClose() {
         closing = true;
         flush();
     }
 
     void release() {
-        held = null;
-        heldBytes = 0;
+        if (held != null) {
+            held.forEach(frame -> count(frame, -1));
+            held = null;
+        }
         closing = false;
+        blocked = false;
         if (gathered != null) {
             gathered.release();
             gathered = null;
         }
+        chargeBuffers();
     }
 }

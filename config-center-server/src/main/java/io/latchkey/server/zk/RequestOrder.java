@@ -2,6 +2,7 @@ package io.latchkey.server.zk;
 
 import io.latchkey.protocol.OpCode;
 import io.latchkey.server.config.ClientValues;
+import io.latchkey.server.loop.BufferCharge;
 import io.latchkey.server.view.LoopView.ReplyHandle;
 import io.latchkey.server.view.LoopView.SyncHandle;
 import io.latchkey.zab.runtime.ZabServer.Committed;
@@ -32,6 +33,11 @@ import org.jspecify.annotations.Nullable;
  * <p>Belongs to its connection's loop.
  */
 final class RequestOrder {
+    /** A request exists as received bytes and in decoded form. */
+    static final int COPIES = 2;
+
+    private static final int QUEUED_BYTES = 128;
+
     private final RequestProcessor processor;
     private final ZkConnection connection;
     private final ZkLoop loop;
@@ -47,6 +53,7 @@ final class RequestOrder {
     private @Nullable QueuedRequest unsubmitted;
 
     private boolean checking;
+    private int checkingBytes;
     /** How many hold back the writes behind them. */
     private int holding;
 
@@ -66,7 +73,13 @@ final class RequestOrder {
         return unsubmitted == null
                 && !checking
                 && waiting < limits.queuedRequestsMax()
-                && waitingBytes < limits.queuedBytesMax();
+                && waitingBytes < limits.queuedBytesMax()
+                && (memoryBytes() <= BufferCharge.SMALL_BYTES || !loop.memory.ledger.requests.isFull());
+    }
+
+    /** The memory of the requests that are queued or being checked. */
+    long memoryBytes() {
+        return COPIES * (waitingBytes + checkingBytes) + (long) QUEUED_BYTES * waiting;
     }
 
     /** Whether a request that this server can answer itself is answered at once. */
@@ -94,9 +107,16 @@ final class RequestOrder {
      * @param what for the log
      */
     <T extends @Nullable Object> void check(String what, Future<T> checked, Consumer<T> answer) {
+        check(what, 0, checked, answer);
+    }
+
+    /** @param bytes the length of the request that is being checked */
+    <T extends @Nullable Object> void check(String what, int bytes, Future<T> checked, Consumer<T> answer) {
         checking = true;
+        checkingBytes = bytes;
         checked.onComplete(done -> {
             checking = false;
+            checkingBytes = 0;
             if (done.failed()) {
                 connection.close(what + " could not be checked: " + done.cause());
             } else if (connection.isOpen()) {

@@ -145,7 +145,10 @@ final class RequestProcessor implements WatchingConnection, LockEntries.Listener
     private void lookAtValues(int xid, ClientRequest.Update request, int bytes) {
         DataTree tree = loop.view().tree();
         order.check(
-                "the values that it publishes", loop.away(() -> ClientValues.fault(tree, request.request())), fault -> {
+                "the values that it publishes",
+                bytes,
+                loop.away(() -> ClientValues.fault(tree, request.request())),
+                fault -> {
                     if (fault != null) {
                         loop.warn("format", connection.address + " publishes what is refused: " + fault);
                     }
@@ -269,7 +272,7 @@ final class RequestProcessor implements WatchingConnection, LockEntries.Listener
     }
 
     private boolean mayTell() {
-        if (connection.isOpen() && replies.unsentBytes() > limits.unsentBytesMax()) {
+        if (connection.isOpen() && replies.isTooFarBehind(limits.unsentBytesMax())) {
             connection.close("it does not read its events, and too many are waiting");
         }
         return connection.isOpen();

@@ -21,6 +21,8 @@ import org.jspecify.annotations.Nullable;
 /** Handles the requests by which a client signs in, and knows who it is. One for each connection, on its loop. */
 final class SignInRequests {
     private static final String WHAT = "its sign-in";
+    private static final int ID_BYTES = 100;
+    private static final int FREE_ID_BYTES = 1 << 10;
 
     private final ZkConnection connection;
     private final ZkLoop loop;
@@ -32,6 +34,8 @@ final class SignInRequests {
     private @Nullable Proof proof;
     /** Sent to the client that has begun to sign in by SASL. */
     private @Nullable SaslDigest challenge;
+
+    private long chargedBytes;
 
     /** @param certificate of the client; null if it has shown none */
     SignInRequests(
@@ -126,7 +130,26 @@ final class SignInRequests {
         return named == null || who == null ? named : signedIn(named, who);
     }
 
-    private void answer(int xid, ClientRequest.Auth auth, @Nullable Caller now) {
+    /** Charges the IDs that a client adds beyond the usual few. Returns false if they do not fit. */
+    private boolean tryCharge(Caller now) {
+        long bytes = now.ids().stream()
+                .mapToLong(id -> ID_BYTES + 2L * id.id().length())
+                .sum();
+        long more = bytes - FREE_ID_BYTES - chargedBytes;
+        if (more > 0 && !loop.memory.ledger.watches.tryCharge(more)) {
+            return false;
+        }
+        chargedBytes += Math.max(0, more);
+        return true;
+    }
+
+    void release() {
+        loop.memory.ledger.watches.release(chargedBytes);
+        chargedBytes = 0;
+    }
+
+    private void answer(int xid, ClientRequest.Auth auth, @Nullable Caller proved) {
+        Caller now = proved != null && tryCharge(proved) ? proved : null;
         ErrorCode err = now == null ? ErrorCode.AUTH_FAILED : ErrorCode.OK;
         replies.answer(xid, 0, err);
         if (now == null) {

@@ -5,6 +5,7 @@ import io.latchkey.server.view.LoopView;
 import io.latchkey.zab.tree.NewBeginning;
 import io.latchkey.zab.tree.ZNode;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Sets watches, removes them, and takes over those of an earlier connection. */
@@ -49,10 +50,14 @@ final class WatchRequests {
     /** Tells at once what the client has missed, and sets the other watches again. */
     void setWatches(int xid, ClientRequest.SetWatches r) {
         long count = (long) r.data().size() + r.exist().size() + r.child().size();
+        long pathLengths = Stream.of(r.data(), r.exist(), r.child(), r.persistent(), r.persistent(), r.recursive())
+                .flatMap(List::stream)
+                .mapToLong(String::length)
+                .sum();
         if (!watches.hasRoom(
-                processor, count + 2L * r.persistent().size() + r.recursive().size())) {
+                processor, count + 2L * r.persistent().size() + r.recursive().size(), pathLengths)) {
             answer(xid, ErrorCode.THROTTLED);
-            processor.closeAfterReplies("it would leave more watches than one connection may");
+            processor.closeAfterReplies("its watches exceed the limit of the connection or the server");
             return;
         }
         // who has seen other data than these may have missed anything

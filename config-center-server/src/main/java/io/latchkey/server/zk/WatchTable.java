@@ -2,6 +2,8 @@ package io.latchkey.server.zk;
 
 import io.latchkey.protocol.ErrorCode;
 import io.latchkey.protocol.ZPath;
+import io.latchkey.server.loop.BufferCharge;
+import io.latchkey.server.loop.MemoryAccount;
 import io.latchkey.server.ops.MinAvgMax;
 import io.latchkey.server.ops.ServerReport;
 import io.latchkey.server.ops.WatchList;
@@ -33,6 +35,17 @@ final class WatchTable {
     /** No node has a longer path, so a longer one could only waste memory. */
     static final int PATH_LENGTH_MAX = 2 * ZPath.LENGTH_MAX;
 
+    /** The map entries of one watch, without its path. Measured: 230 bytes. */
+    private static final int WATCH_BYTES = 240;
+
+    /**
+     * The last eighth of the account is reserved for connections with fewer watches than this, so that a client that
+     * leaks watches cannot prevent others from waiting for a lock.
+     */
+    private static final int FEW_WATCHES = 64;
+
+    private final MemoryAccount account;
+    private final BufferCharge charge;
     private final int watchesMax;
     private final int watchesMaxEach;
     private final WatchIndex nodes = new WatchIndex();
@@ -51,15 +64,30 @@ final class WatchTable {
     private final AtomicInteger watchers = new AtomicInteger();
 
     /** @param watchesMaxEach for one watcher */
-    WatchTable(int watchesMax, int watchesMaxEach) {
+    WatchTable(int watchesMax, int watchesMaxEach, MemoryAccount account) {
+        this.account = account;
+        this.charge = new BufferCharge(account);
         this.watchesMax = watchesMax;
         this.watchesMaxEach = watchesMaxEach;
     }
 
-    /** Whether {@code watcher} may set {@code count} more watches. */
-    boolean hasRoom(WatchingConnection watcher, long count) {
-        return nodes.size + children.size + count <= watchesMax
-                && nodes.sizeOf(watcher) + children.sizeOf(watcher) + count <= watchesMaxEach;
+    /** Whether {@code watcher} may set {@code count} more watches, whose paths have this total length. */
+    boolean hasRoom(WatchingConnection watcher, long count, long pathLengths) {
+        long own = nodes.sizeOf(watcher) + children.sizeOf(watcher) + count;
+        if (nodes.size + children.size + count > watchesMax || own > watchesMaxEach) {
+            return false;
+        }
+        long bytes = bytes(count, pathLengths);
+        boolean fits =
+                own <= FEW_WATCHES ? account.hasReservedRoom(bytes) : account.hasRoom(bytes + account.limit() / 8);
+        if (!fits) {
+            account.rejected();
+        }
+        return fits;
+    }
+
+    private static long bytes(long count, long pathLengths) {
+        return count * WATCH_BYTES + 2 * pathLengths;
     }
 
     /** Why {@code watcher} may not set a watch at {@code path}; null if it may. */
@@ -68,7 +96,7 @@ final class WatchTable {
         if (path.length() > PATH_LENGTH_MAX) {
             return ErrorCode.BAD_ARGUMENTS;
         }
-        return hasRoom(watcher, 2) ? null : ErrorCode.THROTTLED;
+        return hasRoom(watcher, 2, 2L * path.length()) ? null : ErrorCode.THROTTLED;
     }
 
     boolean isEmpty() {
@@ -203,6 +231,7 @@ final class WatchTable {
     }
 
     private void publish() {
+        charge.resize(nodes.bytes + children.bytes);
         total.lazySet(nodes.size + children.size);
         ofNodes.lazySet(nodes.size);
         paths.lazySet(nodes.byPath.size());
@@ -243,6 +272,7 @@ final class WatchTable {
         private int size;
 
         private int recursive;
+        private long bytes;
 
         int sizeOf(WatchingConnection watcher) {
             Set<String> paths = byWatcher.get(watcher);
@@ -255,6 +285,7 @@ final class WatchTable {
             if (bits == null) {
                 byWatcher.merge(watcher, Set.of(path), WatchIndex::joined);
                 size++;
+                bytes += bytes(1, path.length());
                 bits = 0;
             }
             if (mode == WatchMode.RECURSIVE && (bits & mode.bit) == 0) {
@@ -309,6 +340,7 @@ final class WatchTable {
             for (String path : paths) {
                 Map<WatchingConnection, Integer> watchers = byPath.getOrDefault(path, Map.of());
                 Integer bits = watchers.remove(watcher);
+                bytes -= bytes(1, path.length());
                 forgetRecursive(bits == null ? 0 : bits, 0);
                 if (watchers.isEmpty()) {
                     byPath.remove(path);
@@ -391,6 +423,7 @@ final class WatchTable {
 
         private void forget(WatchingConnection watcher, String path) {
             size--;
+            bytes -= bytes(1, path.length());
             Set<String> paths = byWatcher.get(watcher);
             if (paths == null || paths.size() == 1) {
                 byWatcher.remove(watcher);

@@ -1,6 +1,9 @@
 package io.latchkey.server.zk;
 
 import io.latchkey.protocol.OpCode;
+import io.latchkey.server.loop.BufferCharge;
+import io.latchkey.server.loop.MemoryAccount;
+import io.latchkey.server.loop.MemoryLedger;
 import io.latchkey.server.ops.ClientFigures;
 import io.latchkey.server.ops.FourLetterWords;
 import io.latchkey.zab.runtime.ZabServer.ServerState;
@@ -54,6 +57,14 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
     private boolean turnDue;
     private boolean touched;
     private long deadlineTicks;
+    private final BufferCharge requestCharge;
+
+    /** Whether memory is reserved for the large request that is being received. */
+    private boolean receiving;
+
+    private long reads;
+    private long lastProgress;
+    private int stalledMs;
 
     /** @param certificate of the client; null if it has shown none */
     ZkConnection(ZkLoop loop, Channel channel, String address, int port, @Nullable ShownCertificate certificate) {
@@ -62,7 +73,8 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
         this.address = address;
         this.port = port;
         this.frames = new FrameParser(channel.alloc(), loop.server.config.frameBytesMax());
-        this.replies = new ReplyStream(channel, figures, loop);
+        this.replies = new ReplyStream(channel, figures, loop, this);
+        this.requestCharge = new BufferCharge(loop.memory.ledger.requests);
         this.processor = new RequestProcessor(this, loop, replies, figures, certificate);
     }
 
@@ -119,6 +131,7 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
             in.release();
             return;
         }
+        reads++;
         frames.add(in);
         loop.view().catchUp();
         work();
@@ -143,11 +156,68 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
             loop.refuses("malformed", "Closing the connection of " + addressAndPort() + ": " + e.getMessage());
             close(e.getMessage());
         }
+        boolean admitted = state != State.CLOSING && chargeRequests();
         if (state == State.CLOSING) {
-            frames.release();
+            releaseRequests();
         } else {
-            channel.config().setAutoRead(mayWork());
+            channel.config().setAutoRead(admitted && mayWork());
         }
+    }
+
+    /** Charges buffered and queued requests. Returns false if the next request must wait for memory before it is read. */
+    private boolean chargeRequests() {
+        int incomplete = frames.incompleteBytes();
+        boolean large = incomplete > BufferCharge.SMALL_BYTES;
+        if (large && !receiving && mayWork()) {
+            receiving = loop.memory.tryBeginReceiving((long) RequestOrder.COPIES * incomplete);
+            if (!receiving) {
+                loop.memory.await(this);
+            }
+        }
+        long buffered = receiving ? (long) RequestOrder.COPIES * incomplete : 0;
+        requestCharge.resize(Math.max(buffered, frames.capacity()) + processor.order.memoryBytes());
+        if (large && !receiving && requestCharge.bytes() > 0 && loop.memory.ledger.requests.isOverdrawn()) {
+            closeForMemory(loop.memory.ledger.requests, "too many large requests are being received");
+        }
+        return receiving || !large;
+    }
+
+    private void endReceiving() {
+        if (receiving) {
+            receiving = false;
+            loop.memory.endReceiving();
+        }
+    }
+
+    private void releaseRequests() {
+        frames.release();
+        endReceiving();
+        requestCharge.resize(0);
+    }
+
+    /** Closes the connection if it holds memory that others need and has made no progress for too long. */
+    void closeIfStalled(int intervalMs) {
+        MemoryLedger ledger = loop.memory.ledger;
+        boolean sending = replies.holdsScarceMemory();
+        boolean holding = sending || (receiving && channel.config().isAutoRead() && ledger.requests.isUnderPressure());
+        long progress = sending ? replies.progress() : reads;
+        stalledMs = holding && progress == lastProgress ? stalledMs + intervalMs : 0;
+        lastProgress = progress;
+        if (stalledMs >= MemoryLedger.STALL_MS) {
+            closeForMemory(
+                    sending ? ledger.sendBuffers : ledger.requests,
+                    sending ? "the client does not read its responses" : "the client does not complete its request");
+        }
+    }
+
+    private void closeForMemory(MemoryAccount account, String why) {
+        account.rejected();
+        loop.refuses(
+                "memory",
+                "Closing the connection of " + addressAndPort() + ": " + why + ", and the memory for "
+                        + account.purpose() + " is nearly exhausted");
+        close(why);
+        abandon(); // it may have been closing already, waiting for its last response to be read
     }
 
     private boolean mayWork() {
@@ -166,6 +236,7 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
             if (!frames.next(reader)) {
                 return false;
             }
+            endReceiving();
             loop.traffic.received(Integer.BYTES + reader.remaining());
             loop.traffic.opened();
             ConnectFrame request = ConnectFrame.decode(reader);
@@ -177,6 +248,7 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
         if (!frames.next(reader)) {
             return false;
         }
+        endReceiving();
         processor.take(reader);
         return true;
     }
@@ -364,16 +436,28 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelWritabilityChanged(ChannelHandlerContext c) {
-        if (c.channel().isWritable() && !turnDue) {
-            turnDue = true;
-            // later, since this may be the middle of a write, and nothing must be written before its end
-            c.executor().execute(this::takeDueTurn);
+        if (c.channel().isWritable()) {
+            resumeLater();
         }
         c.fireChannelWritabilityChanged();
     }
 
-    private void takeDueTurn() {
+    /** Defers {@link #resume}, because the caller may be in the middle of a write. */
+    void resumeLater() {
+        if (!turnDue) {
+            turnDue = true;
+            channel.eventLoop().execute(this::resume);
+        }
+    }
+
+    boolean mayResume() {
+        return !replies.isBlocked();
+    }
+
+    /** Continues after the client has read its output or memory has become available. */
+    void resume() {
         turnDue = false;
+        replies.unblock();
         try {
             loop.view().catchUp();
             processor.onRoom();
@@ -427,9 +511,10 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
         if (state != State.CLOSING) {
             leave("the client has gone");
         }
-        frames.release();
+        releaseRequests();
         replies.release();
         processor.order.end();
+        processor.signIn.release();
         loop.gone(this);
         c.fireChannelInactive();
     }
@@ -501,6 +586,17 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
             return in == null ? 0 : in.getLong(in.readerIndex() + Integer.BYTES);
         }
 
+        /** The memory that the buffered bytes occupy. */
+        int capacity() {
+            return held == null ? 0 : held.capacity();
+        }
+
+        /** The full length of the next frame if only a part of it has arrived; otherwise 0. */
+        int incompleteBytes() {
+            int length = waiting() < Integer.BYTES ? 0 : peek();
+            return length > 0 && length <= frameBytesMax && waiting() - Integer.BYTES < length ? length : 0;
+        }
+
         int waiting() {
             return held == null ? 0 : held.readableBytes();
         }
@@ -548,6 +644,7 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
             if (held != null && !held.isReadable()) {
                 release();
             } else if (held != null) {
+                own &= held.readerIndex() == 0 || held.readableBytes() > held.capacity() / 4; // or it is mostly empty
                 keepOwn();
             }
         }

@@ -12,6 +12,9 @@ import io.latchkey.server.access.Target;
 import io.latchkey.server.access.TlsFault;
 import io.latchkey.server.follow.FeedHub;
 import io.latchkey.server.follow.GrayReleases;
+import io.latchkey.server.follow.SubscriptionCharge;
+import io.latchkey.server.loop.MemoryAccount;
+import io.latchkey.server.loop.MemoryBudget;
 import io.latchkey.server.loop.QuietLog;
 import io.latchkey.server.loop.WallClock;
 import io.latchkey.server.ops.ServerReport;
@@ -56,9 +59,11 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
     static final int BACKLOG = 4_096;
     private static final int SWEEP_MS_MIN = 10;
     private static final int SWEEP_MS_MAX = 500;
+    private static final int DEPARTURES_PER_TIDY = 2_000;
 
     final ZkServer server;
     final WatchTable watches;
+    final LoopMemory memory;
     private final AccessTree access = new AccessTree();
     final LockEntries lockEntries = new LockEntries();
     final GrayReleases grayReleases = new GrayReleases();
@@ -92,6 +97,7 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
     private final List<ZkConnection> touched = new ArrayList<>();
     private final QuietLog quietLog = new QuietLog(ZkLoop.class);
     private long ticks;
+    private long departures;
     private AccessRights rights = AccessRights.OPEN;
     private DataTree rightsTree = DataTree.empty();
     private AccessRights checkedRights = AccessRights.OPEN;
@@ -101,7 +107,9 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
         this.server = server;
         this.notedReads = new NotedReads(server.signIn.passwords());
         ZkLimits limits = server.config.limits();
-        this.watches = new WatchTable(limits.watchesPerLoopMax(), limits.watchesPerConnectionMax());
+        this.watches =
+                new WatchTable(limits.watchesPerLoopMax(), limits.watchesPerConnectionMax(), server.memory.watches);
+        this.memory = new LoopMemory(server.memory, task -> context.runOnContext(ignored -> task.run()));
         this.sweepMs = Math.min(Math.max(server.config.tickMs() / 4, SWEEP_MS_MIN), SWEEP_MS_MAX);
     }
 
@@ -182,14 +190,14 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
     // ---- connections come and go
 
     private void connected(NetSocket socket) {
-        String address = admitted(socket);
+        String address = admitted(socket, MemoryBudget.CLIENT_BYTES);
         if (address != null) {
             begin(socket, address, null);
         }
     }
 
     private void connectedByTls(NetSocket socket, PortTls tls) {
-        String address = admitted(socket);
+        String address = admitted(socket, MemoryBudget.CLIENT_BYTES + MemoryBudget.TLS_BYTES);
         if (address == null) {
             return;
         }
@@ -220,9 +228,20 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
     }
 
     /** Counts the connection, and returns the client's address; null if the client was turned away. */
-    private @Nullable String admitted(NetSocket socket) {
+    private @Nullable String admitted(NetSocket socket, int bytes) {
         String address = socket.remoteAddress().hostAddress();
         String refusal = address == null ? "a client without an address" : server.admission.admit(address);
+        if (refusal == null && address != null) {
+            MemoryAccount account = server.memory.clients;
+            if (account.tryChargeReserved(bytes)) {
+                context(socket).channel().closeFuture().addListener(closed -> account.release(bytes));
+            } else {
+                server.admission.settled();
+                server.admission.gone(address);
+                refusal = "The memory for connections is exhausted - closing a connection from " + address
+                        + "; see 'latchkey memory', or increase the heap (-Xmx in jvm.options)";
+            }
+        }
         if (refusal != null) {
             refuses("connections", refusal);
             server.attention().happens("connections", refusal);
@@ -280,6 +299,14 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
         readOnly.add(connection);
     }
 
+    /** Bounds the delivery table's records of departed subscribers when clients subscribe and leave rapidly. */
+    void followerLeft(SubscriptionCharge charge) {
+        charge.releaseLater(vertx);
+        if (++departures % DEPARTURES_PER_TIDY == 0) {
+            server.deliveries.tidy();
+        }
+    }
+
     /** Somebody who has a session has signed in. */
     void signedIn() {
         server.sessionsChanged();
@@ -300,6 +327,7 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
         openingOrClosing.remove(connection);
         written.remove(connection);
         waitingForRoom.remove(connection);
+        memory.forget(connection);
         waitingForMembers.remove(connection);
         waitingForLeader.remove(connection);
         readOnly.remove(connection);
@@ -448,6 +476,7 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
                 connection.abandon();
             }
         }
+        memory.sweep(this::connections, sweepMs);
         retryWaiting();
         feeds().beat();
         giveTurns();

@@ -5,6 +5,8 @@ import io.latchkey.server.config.ChangeIndex;
 import io.latchkey.server.follow.DeliveryTable;
 import io.latchkey.server.loop.AcceptedConnections;
 import io.latchkey.server.loop.Attention;
+import io.latchkey.server.loop.MemoryBudget;
+import io.latchkey.server.loop.MemoryLedger;
 import io.latchkey.server.loop.WallClock;
 import io.latchkey.server.ops.ClientFigures;
 import io.latchkey.server.ops.EnsembleMembers;
@@ -63,6 +65,7 @@ public final class ZkServer {
     final SignInRule signIn;
     private final int sharedTlsPort;
     final Admission admission;
+    final MemoryLedger memory;
     final FourLetterWords words;
     final Reconfigurations reconfigurations;
     final SessionIds ids;
@@ -90,7 +93,9 @@ public final class ZkServer {
             SignInRule signIn,
             ZabServer engine,
             EnsembleMembers membership,
-            DeliveryTable deliveries) {
+            DeliveryTable deliveries,
+            MemoryLedger memory) {
+        this.memory = memory;
         this.vertx = vertx;
         this.deliveries = deliveries;
         this.config = config;
@@ -155,7 +160,21 @@ public final class ZkServer {
             ZabServer engine,
             EnsembleMembers membership,
             DeliveryTable deliveries) {
-        ZkServer server = new ZkServer(vertx, config, tls, signIn, engine, membership, deliveries);
+        return start(
+                vertx, config, tls, signIn, engine, membership, deliveries, new MemoryLedger(MemoryBudget.ofProcess()));
+    }
+
+    /** Starts to serve clients, and charges their memory to a ledger that is shared with the other ports. */
+    public static Future<ZkServer> start(
+            Vertx vertx,
+            ZkConfig config,
+            @Nullable TlsPort tls,
+            SignInRule signIn,
+            ZabServer engine,
+            EnsembleMembers membership,
+            DeliveryTable deliveries,
+            MemoryLedger memory) {
+        ZkServer server = new ZkServer(vertx, config, tls, signIn, engine, membership, deliveries, memory);
         DeploymentOptions options = new DeploymentOptions().setInstances(config.loops());
         return vertx.deployVerticle(() -> new ZkLoop(server), options).map(id -> {
             server.deploymentId = id;

@@ -169,7 +169,7 @@ class CrossSiteGuardTest {
     }
 
     @Test
-    void connections_beyond_the_limit_are_closed_and_room_comes_back() throws IOException {
+    void connections_beyond_the_limit_are_rejected_and_room_comes_back() throws IOException {
         List<Socket> open = new ArrayList<>();
         int refused = 0;
         for (int i = 0; i < 40; i++) {
@@ -180,8 +180,10 @@ class CrossSiteGuardTest {
         for (Socket socket : open) {
             try {
                 socket.getOutputStream()
-                        .write("GET /livez HTTP/1.1\r\nHost: localhost\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
-                refused += socket.getInputStream().read() < 0 ? 1 : 0;
+                        .write("GET /api/v1/namespaces HTTP/1.1\r\nHost: localhost\r\n\r\n"
+                                .getBytes(StandardCharsets.US_ASCII));
+                String status = new String(socket.getInputStream().readNBytes(12), StandardCharsets.US_ASCII);
+                refused += status.endsWith("503") ? 1 : 0;
             } catch (IOException e) {
                 refused++; // closed while we wrote
             }

@@ -113,13 +113,14 @@ class Http2Test {
         try (Events one = Events.open(server, "app", "");
                 Events two = Events.open(server, "app", "");
                 Events three = Events.open(server, "app", "")) {
-            HttpResponse<String> more = server.get("/livez");
+            assertThat(server.get("/livez").statusCode()).as("from the reserve").isEqualTo(200);
+            HttpResponse<String> more = server.get("/api/v1/namespaces");
             assertThat(more.statusCode()).isEqualTo(503);
-            assertThat(more.body()).contains("there are 3 requests under way already");
+            assertThat(more.body()).contains("there are 3 requests in progress already");
         }
         int status = 503;
         while (status == 503) { // until the server has heard that they have ended
-            status = server.get("/livez").statusCode();
+            status = server.get("/api/v1/namespaces").statusCode();
         }
         assertThat(status).isEqualTo(200);
     }

@@ -4,6 +4,7 @@ import io.latchkey.server.access.PasswordChecker;
 import io.latchkey.server.follow.DeliveryTable;
 import io.latchkey.server.http.request.HttpConfig;
 import io.latchkey.server.http.request.HttpDependencies;
+import io.latchkey.server.http.request.HttpUsage;
 import io.latchkey.server.lock.LeaseService;
 import io.latchkey.server.lock.LockWatch;
 import io.latchkey.server.loop.AcceptedConnections;
@@ -66,7 +67,8 @@ final class HttpPart extends HttpTalk {
                 null,
                 new Attention(),
                 new ClusterPast(),
-                Map.of());
+                Map.of(),
+                new HttpUsage());
         api = join(HttpApi.start(vertx, config, parts));
     }
 

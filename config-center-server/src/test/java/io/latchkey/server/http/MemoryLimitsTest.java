@@ -32,7 +32,7 @@ class MemoryLimitsTest {
                 assertThat(slow.getInputStream().read())
                         .as("the server has its headers")
                         .isEqualTo('H');
-                assertThat(server.put(key, "y").statusCode()).isEqualTo(503);
+                assertThat(server.put(key, "y".repeat(10_000)).statusCode()).isEqualTo(503);
                 assertThat(server.get(key).statusCode())
                         .as("what has no body passes")
                         .isEqualTo(200);
@@ -45,7 +45,7 @@ class MemoryLimitsTest {
     private void awaitPut(String key) {
         int status = 503;
         while (status == 503) {
-            status = server.put(key, "y").statusCode();
+            status = server.put(key, "y".repeat(10_000)).statusCode();
         }
         assertThat(status).isEqualTo(200);
     }

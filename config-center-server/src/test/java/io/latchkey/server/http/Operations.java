@@ -11,7 +11,6 @@ import io.latchkey.server.http.request.HttpReads;
 import io.latchkey.server.view.LoopView;
 import io.vertx.core.buffer.Buffer;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** What the HTTP API can do. */
@@ -27,7 +26,7 @@ final class Operations {
             HttpReads reads = new HttpReads(view, new AtomicLong());
             FeedHub hub = new FeedHub(part.vertx(), new ChangeIndex(), view, reads);
             HttpLoop loop = new HttpLoop(HttpPart.USUAL, part.parts, view, reads, new KeyIndex(), new AccessTree());
-            return ApiRouter.endpoints(loop, new EventRoutes(hub, new AtomicInteger(), 1), Buffer.buffer());
+            return ApiRouter.endpoints(loop, new EventRoutes(hub), Buffer.buffer());
         }
     }
 }

@@ -6,6 +6,7 @@ import io.latchkey.client.testing.LogOfClass;
 import io.latchkey.client.testing.Waiting;
 import io.latchkey.server.access.PortTls;
 import io.latchkey.server.access.TestCertificate;
+import io.latchkey.server.http.request.ConnectionGate;
 import io.latchkey.server.http.request.HttpLimits;
 import io.vertx.core.http.ClientAuth;
 import java.io.IOException;
@@ -27,7 +28,7 @@ class SilentConnectionsTest {
     @TempDir
     Path dir;
 
-    private final LogOfClass log = new LogOfClass(HttpApi.ConnectionLimit.class);
+    private final LogOfClass log = new LogOfClass(ConnectionGate.class);
     private final List<Socket> silent = new ArrayList<>();
 
     @AfterEach
@@ -67,21 +68,41 @@ class SilentConnectionsTest {
     }
 
     @Test
-    void they_take_a_place_each_and_the_log_tells_once_of_those_refused() throws Exception {
+    void connections_above_the_limit_displace_each_other_and_are_logged_once() throws Exception {
         for (PortTls tls : new PortTls[] {null, tls()}) {
             log.clear();
             try (HttpPart server = serve(Integer.MAX_VALUE, tls)) {
                 for (int i = 0; i < CONNECTIONS_MAX; i++) {
                     connect(server);
                 }
-                for (int i = 0; i < 10; i++) {
-                    assertThat(isClosedByServer(connect(server))).isTrue();
+                Socket firstInReserve = connect(server);
+                for (int i = 0; i < ConnectionGate.RESERVE; i++) {
+                    connect(server);
                 }
+                assertThat(isClosedByServer(firstInReserve)).isTrue();
                 assertThat(log.messages())
                         .singleElement()
                         .asString()
-                        .contains("Too many connections to the HTTP port - max is 3; closing one from /127.0.0.1:");
+                        .contains("Too many connections to the HTTP port", "the limit is 3", "one from /127.0.0.1:");
             }
+        }
+    }
+
+    @Test
+    void probes_and_lease_renewals_are_served_at_the_connection_limit() throws Exception {
+        try (HttpPart server = serve(Integer.MAX_VALUE, null)) {
+            for (int i = 0; i < CONNECTIONS_MAX + ConnectionGate.RESERVE; i++) {
+                connect(server);
+            }
+            server.byHttp1();
+
+            assertThat(server.get("/api/v1/namespaces").statusCode()).isEqualTo(503);
+            for (String path : List.of("/livez", "/readyz", "/metrics", "/api/v1/cluster")) {
+                assertThat(server.get(path).statusCode()).as(path).isEqualTo(200);
+            }
+            assertThat(server.put("/api/v1/leases/malformed/keep-alive", "").statusCode())
+                    .as("reaches the endpoint")
+                    .isEqualTo(400);
         }
     }
 

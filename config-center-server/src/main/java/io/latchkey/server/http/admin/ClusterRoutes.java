@@ -9,6 +9,7 @@ import io.latchkey.server.follow.FollowingClient;
 import io.latchkey.server.http.request.ApiRequest;
 import io.latchkey.server.http.request.Endpoint;
 import io.latchkey.server.http.request.HttpLoop;
+import io.latchkey.server.http.request.HttpUsage;
 import io.latchkey.server.http.request.Json;
 import io.latchkey.server.http.request.Need;
 import io.latchkey.server.http.request.Problem;
@@ -53,7 +54,8 @@ public record ClusterRoutes(HttpLoop loop) {
 
     public List<Endpoint> endpoints() {
         return List.of(
-                Endpoint.of(GET, "/api/v1/cluster", Need.ensemble(Verb.READ), this::cluster),
+                Endpoint.of(GET, "/api/v1/cluster", Need.ensemble(Verb.READ), this::cluster)
+                        .asEssential(),
                 Endpoint.of(GET, "/api/v1/ports", Need.NOTHING, this::ports),
                 Endpoint.read(SESSIONS, Need.ensemble(Verb.READ), this::listSessions),
                 Endpoint.of(DELETE, SESSIONS + "/{session}", Need.ensemble(Verb.ADMINISTER), this::endSession)
@@ -104,13 +106,22 @@ public record ClusterRoutes(HttpLoop loop) {
     /** How much more this server's heap can take. */
     private JsonObject room(DataTree tree) {
         DataRoom room = loop.cluster().status().room();
+        HttpUsage http = loop.dependencies().usage();
+        Map<String, Object> shares = new LinkedHashMap<>(room.budget().shares());
+        room.ledger().accounts().forEach(account -> shares.put(account.name(), account.limit()));
         return new JsonObject()
                 .put("heapBytes", room.budget().heapBytes())
                 .put("dataBytes", tree.memoryBytes())
                 .put("dataBytesMax", room.bytesMax(loop.cluster().membership().of(tree)))
                 .put("clients", loop.dependencies().clients().get().size())
                 .put("clientsMax", room.budget().clients())
-                .put("shares", new JsonObject(new LinkedHashMap<>(room.budget().shares())));
+                .put("httpConnections", http.connections())
+                .put("httpConnectionsMax", loop.config().limits().connectionsMax())
+                .put("httpWaiting", http.waiting())
+                .put("httpWaitingMax", loop.config().limits().streamsMax())
+                .put("watchBytes", room.ledger().watches.used())
+                .put("watchBytesMax", room.ledger().watches.limit())
+                .put("shares", new JsonObject(shares));
     }
 
     private void listSessions(ApiRequest request) {

@@ -16,6 +16,7 @@ import io.latchkey.server.http.request.Reply;
 import io.latchkey.server.http.request.Visitor;
 import io.latchkey.server.lock.Deadlocks.Deadlock;
 import io.latchkey.server.loop.Attention;
+import io.latchkey.server.loop.MemoryAccount;
 import io.latchkey.server.ops.AdminCommands;
 import io.latchkey.server.ops.ClusterView;
 import io.latchkey.server.ops.MetricText;
@@ -53,6 +54,9 @@ public final class HealthRoutes {
     private static final String NODES = "latchkey_namespace_nodes";
     private static final String BYTES = "latchkey_namespace_bytes";
     private static final String MEMORY = "latchkey_namespace_memory_ratio";
+    private static final String ACCOUNT_BYTES = "latchkey_memory_account_bytes";
+    private static final String ACCOUNT_LIMIT = "latchkey_memory_account_max_bytes";
+    private static final String ACCOUNT_REJECTIONS = "latchkey_memory_account_rejections_total";
     private static final int NAMESPACES_MAX = 1_000;
     private static final long BEHIND_MS_MAX = 5_000;
 
@@ -71,10 +75,13 @@ public final class HealthRoutes {
 
     public List<Endpoint> endpoints() {
         return List.of(
-                Endpoint.of(GET, "/livez", Need.NOTHING, this::live),
-                Endpoint.of(GET, "/readyz", Need.NOTHING, this::ready, "verbose"),
-                Endpoint.of(GET, "/healthz", Need.NOTHING, this::ready, "verbose"),
-                Endpoint.of(GET, "/metrics", Need.ensemble(Verb.READ), this::metrics),
+                Endpoint.of(GET, "/livez", Need.NOTHING, this::live).asEssential(),
+                Endpoint.of(GET, "/readyz", Need.NOTHING, this::ready, "verbose")
+                        .asEssential(),
+                Endpoint.of(GET, "/healthz", Need.NOTHING, this::ready, "verbose")
+                        .asEssential(),
+                Endpoint.of(GET, "/metrics", Need.ensemble(Verb.READ), this::metrics)
+                        .asEssential(),
                 Endpoint.of(GET, COMMANDS, Need.ensemble(Verb.READ), this::listCommands),
                 Endpoint.of(
                         GET,
@@ -182,6 +189,7 @@ public final class HealthRoutes {
         }
         NamespaceRoom room = NamespaceRoom.of(cluster.dataBytesMax(tree));
         writeNamespaces(text, tree, request.visitor(), room);
+        writeAccounts(text, loop.dependencies().ledger().accounts());
         loop.locks()
                 .figures()
                 .seen(request.visitor()::reads)
@@ -190,6 +198,19 @@ public final class HealthRoutes {
                 .vertx()
                 .executeBlocking(() -> text + meters().text())
                 .map(all -> new Reply(200, Map.of("Content-Type", MetricText.CONTENT_TYPE), Buffer.buffer(all))));
+    }
+
+    private static void writeAccounts(MetricText text, List<MemoryAccount> accounts) {
+        text.head(
+                ACCOUNT_BYTES, "Memory that clients use on this server in addition to the data, by account.", "gauge");
+        accounts.forEach(each -> text.sample(ACCOUNT_BYTES, Map.of("account", each.name()), each.used()));
+        text.head(ACCOUNT_LIMIT, "Limit of a memory account.", "gauge");
+        accounts.forEach(each -> text.sample(ACCOUNT_LIMIT, Map.of("account", each.name()), each.limit()));
+        text.head(
+                ACCOUNT_REJECTIONS,
+                "Requests rejected and connections closed because a memory account was full.",
+                "counter");
+        accounts.forEach(each -> text.sample(ACCOUNT_REJECTIONS, Map.of("account", each.name()), each.rejections()));
     }
 
     /** Of those that take most memory, if there are very many. */
@@ -243,6 +264,7 @@ public final class HealthRoutes {
                 .filter(Objects::nonNull)
                 .forEach(attention::add);
         attention.addAll(NamespaceRoom.of(cluster.dataBytesMax(tree)).attention(tree));
+        attention.addAll(loop.dependencies().ledger().attention());
         attention.addAll(unconnected(loop));
         attention.addAll(behind(loop, status));
         attention.addAll(cluster.status().clocks().attention());

@@ -18,27 +18,24 @@ import io.latchkey.server.http.request.Need;
 import io.latchkey.server.http.request.Problem;
 import io.latchkey.server.http.request.Reply;
 import io.latchkey.server.http.request.RequestLimiter;
+import io.latchkey.server.http.request.ResponseQueue;
 import io.latchkey.server.http.request.Visitor;
 import io.latchkey.zab.tree.DataTree;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Consumer;
+import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Server-sent events with the changes of a namespace. All other event streams are opened here too.
- *
- * @param streams the number of open streams, of all loops
  */
-public record EventRoutes(FeedHub hub, AtomicInteger streams, int streamsMax) {
+public record EventRoutes(FeedHub hub) {
     public static final String CONTENT_TYPE = "text/event-stream";
 
     private static final int WAIT_MS_MAX = 60_000;
@@ -55,24 +52,13 @@ public record EventRoutes(FeedHub hub, AtomicInteger streams, int streamsMax) {
         long told = told(request.query("after"));
         int waitMs = request.query("waitMs", 0, 0, WAIT_MS_MAX);
         ChangePoll poll = new ChangePoll(hub, request.namespace(), request.visitor(), told, waitMs > 0);
-        count(request, poll::give);
-        request.answer(poll.begin().map(Reply::ok));
-        request.context().vertx().setTimer(waitMs == 0 ? WAIT_MS_MAX : waitMs, over -> poll.give());
-    }
-
-    /**
-     * @param onOver called when the request does not count any more
-     * @throws Problem if there are too many
-     */
-    private void count(ApiRequest request, Runnable onOver) {
-        if (streams.incrementAndGet() > streamsMax) {
-            streams.decrementAndGet();
-            throw Problem.overloaded(
-                    "there are " + streamsMax + " event streams already: close some, or try again later");
-        }
+        RequestLimiter.beginWaiting(request.context());
+        request.answer(poll.begin().map(body -> new Reply(200, Map.of(), body)));
+        Vertx vertx = request.context().vertx();
+        long timer = vertx.setTimer(waitMs == 0 ? WAIT_MS_MAX : waitMs, over -> poll.give());
         RequestLimiter.onOver(request.context(), () -> {
-            streams.decrementAndGet();
-            onOver.run();
+            vertx.cancelTimer(timer);
+            poll.give();
         });
     }
 
@@ -83,30 +69,26 @@ public record EventRoutes(FeedHub hub, AtomicInteger streams, int streamsMax) {
     private void events(ApiRequest request) {
         String namespace = request.namespace();
         long told = told(request.header("Last-Event-ID"));
-        AtomicReference<EventStream> stream = new AtomicReference<>();
-        HttpServerResponse response = open(request, closed -> {
-            EventStream left = stream.get();
-            if (left != null) {
-                left.leave();
-            }
-        });
-        EventStream made = new EventStream(hub, response, namespace, request.visitor(), told);
-        stream.set(made);
-        made.begin();
+        EventStream stream = new EventStream(hub, open(request), namespace, request.visitor(), told);
+        stream.begin();
+        RequestLimiter.onOver(request.context(), stream::leave);
     }
 
     /**
      * Begins a stream of events.
      *
-     * @param onClose called when it is over
      * @throws Problem if there are too many
      */
-    public HttpServerResponse open(ApiRequest request, Consumer<HttpServerResponse> onClose) {
-        HttpServerResponse response = request.context().response();
-        count(request, () -> onClose.accept(response));
-        response.setChunked(true).putHeader("Content-Type", CONTENT_TYPE).putHeader("X-Accel-Buffering", "no");
-        response.write(EventFrames.hello());
-        return response;
+    public ResponseQueue open(ApiRequest request) {
+        RequestLimiter.beginWaiting(request.context());
+        request.context()
+                .response()
+                .setChunked(true)
+                .putHeader("Content-Type", CONTENT_TYPE)
+                .putHeader("X-Accel-Buffering", "no");
+        ResponseQueue queue = RequestLimiter.responseQueue(request.context());
+        queue.write(EventFrames.hello());
+        return queue;
     }
 
     /** The zxid that a client has; -1 if it has none yet. What is no zxid counts as one that no server knows. */
@@ -135,11 +117,14 @@ public record EventRoutes(FeedHub hub, AtomicInteger streams, int streamsMax) {
 
     /** A request that is answered when a namespace changes, for clients without event streams. Loop only. */
     private static final class ChangePoll implements FeedReader {
+        /** A constant, because {@link ChangeSet#as} caches the encoding by the identity of the function. */
+        private static final Function<ChangeSet, Buffer> BODY = ChangePoll::encode;
+
         private final FeedHub hub;
         private final String namespace;
         private final Visitor visitor;
         private final Feed feed;
-        private final Promise<JsonObject> answer = Promise.promise();
+        private final Promise<Buffer> answer = Promise.promise();
         private final boolean first;
         private final boolean waits;
         private long told;
@@ -159,7 +144,7 @@ public record EventRoutes(FeedHub hub, AtomicInteger streams, int streamsMax) {
         }
 
         /** Completes with the changes of one transaction, or with none after {@link #give}. */
-        Future<JsonObject> begin() {
+        Future<Buffer> begin() {
             hub.add(feed);
             return answer.future();
         }
@@ -170,13 +155,24 @@ public record EventRoutes(FeedHub hub, AtomicInteger streams, int streamsMax) {
         }
 
         private void answer(JsonArray changes, boolean restart, boolean complete) {
-            if (answer.tryComplete(new JsonObject()
-                    .put("zxid", Json.zxid(told))
-                    .put("restart", restart)
-                    .put("complete", complete)
-                    .put("changes", changes))) {
+            if (!isFull()) {
+                answer(encode(told, changes, restart, complete));
+            }
+        }
+
+        private void answer(Buffer body) {
+            if (answer.tryComplete(body)) {
                 hub.remove(feed);
             }
+        }
+
+        private static Buffer encode(long zxid, JsonArray changes, boolean restart, boolean complete) {
+            return new JsonObject()
+                    .put("zxid", Json.zxid(zxid))
+                    .put("restart", restart)
+                    .put("complete", complete)
+                    .put("changes", changes)
+                    .toBuffer();
         }
 
         @Override
@@ -192,13 +188,17 @@ public record EventRoutes(FeedHub hub, AtomicInteger streams, int streamsMax) {
         @Override
         public void tell(ChangeSet changes) {
             told = changes.zxid();
+            answer(changes.as(BODY));
+        }
+
+        private static Buffer encode(ChangeSet changes) {
             JsonArray listed = new JsonArray();
             for (KeyChange change : changes.changes()) {
                 JsonObject json = Json.change(change.key(), change.revision());
                 byte[] value = change.value();
                 listed.add(value == null ? json : Json.putBytes(json, "value", value));
             }
-            answer(listed, false, changes.isComplete());
+            return encode(changes.zxid(), listed, false, changes.isComplete());
         }
 
         @Override
@@ -248,7 +248,7 @@ public record EventRoutes(FeedHub hub, AtomicInteger streams, int streamsMax) {
         private static final Function<ChangeSet, Buffer> FRAMES = EventStream::frames;
 
         private final FeedHub hub;
-        private final EventSink client;
+        private final ResponseQueue client;
         private final String namespace;
         private final Feed feed;
         private Visitor visitor;
@@ -256,9 +256,9 @@ public record EventRoutes(FeedHub hub, AtomicInteger streams, int streamsMax) {
         private boolean hasValues;
 
         /** @param told zxid that the client resumes after, or -1 */
-        EventStream(FeedHub hub, HttpServerResponse response, String namespace, Visitor visitor, long told) {
+        EventStream(FeedHub hub, ResponseQueue client, String namespace, Visitor visitor, long told) {
             this.hub = hub;
-            this.client = new EventSink(response, this::onRoom);
+            this.client = client;
             this.namespace = namespace;
             this.visitor = visitor;
             this.hasValues = told >= 0;
@@ -270,6 +270,7 @@ public record EventRoutes(FeedHub hub, AtomicInteger streams, int streamsMax) {
         }
 
         void begin() {
+            client.onRoom(feed::onRoom);
             hub.add(feed);
             hasValues = true;
         }
@@ -277,10 +278,6 @@ public record EventRoutes(FeedHub hub, AtomicInteger streams, int streamsMax) {
         /** The client has gone. */
         void leave() {
             hub.remove(feed);
-        }
-
-        private void onRoom() {
-            feed.onRoom();
         }
 
         /** Ends the stream if its reader is no longer allowed to read, and says why. */
@@ -338,56 +335,6 @@ public record EventRoutes(FeedHub hub, AtomicInteger streams, int streamsMax) {
         @Override
         public void end() {
             client.end();
-        }
-
-        /**
-         * Sends data to one client, and knows how much of it the client has not taken yet. This is counted in bytes.
-         * With HTTP/2, Vert.x would count messages, and each of them may have a megabyte. Loop only.
-         */
-        private static final class EventSink {
-            private static final int BYTES_MAX = 1 << 20;
-
-            private final HttpServerResponse response;
-            private final Runnable onRoom;
-            private long bytes;
-            private boolean full;
-            private boolean awaited;
-
-            /** @param onRoom called when half of the data has been taken, after {@link #isFull} was true */
-            EventSink(HttpServerResponse response, Runnable onRoom) {
-                this.response = response;
-                this.onRoom = onRoom;
-            }
-
-            boolean isFull() {
-                awaited |= full;
-                return full;
-            }
-
-            /** Sends the frames even if the sink is full: the caller has to check that before. */
-            void write(Buffer frames) {
-                int length = frames.length();
-                bytes += length;
-                full |= bytes > BYTES_MAX;
-                response.write(frames).onComplete(taken -> {
-                    bytes -= length;
-                    if (full && bytes <= BYTES_MAX / 2) {
-                        full = false;
-                        tellWhoWaits();
-                    }
-                });
-            }
-
-            private void tellWhoWaits() {
-                if (awaited) {
-                    awaited = false;
-                    onRoom.run();
-                }
-            }
-
-            void end() {
-                response.end();
-            }
         }
     }
 }

@@ -47,8 +47,9 @@ public record LeaseRoutes(HttpLoop loop) {
         return List.of(
                 Endpoint.of(POST, LEASES, Need.someLocks(Verb.LOCK), this::open),
                 Endpoint.read(LEASE, Need.SIGNED_IN, this::show),
-                Endpoint.of(DELETE, LEASE, Need.SIGNED_IN, this::end),
-                Endpoint.of(PUT, LEASE + "/keep-alive", Need.SIGNED_IN, this::keepAlive));
+                Endpoint.of(DELETE, LEASE, Need.SIGNED_IN, this::end).asEssential(),
+                Endpoint.of(PUT, LEASE + "/keep-alive", Need.SIGNED_IN, this::keepAlive)
+                        .asEssential());
     }
 
     private void open(ApiRequest request) {
@@ -64,6 +65,9 @@ public record LeaseRoutes(HttpLoop loop) {
         Request wish = new Request.OpenSession(lease.sessionId(), lease.password(), ttlMs);
         return loop.submit(Submission.ofServer(wish)).compose(committed -> {
             if (committed.result() instanceof Result.Failed failed) {
+                if (failed.why() == ErrorCode.QUOTA_EXCEEDED) {
+                    throw Problem.overloaded("the memory for sessions and locks is exhausted; see 'latchkey memory'");
+                }
                 return tries < TRIES_MAX
                         ? open(ttlMs, tries + 1)
                         : Future.failedFuture(new IllegalStateException("no session was opened: " + failed.why()));

@@ -14,10 +14,11 @@ import io.latchkey.server.http.request.Endpoint;
 import io.latchkey.server.http.request.HttpLoop;
 import io.latchkey.server.http.request.Need;
 import io.latchkey.server.http.request.Problem;
+import io.latchkey.server.http.request.RequestLimiter;
+import io.latchkey.server.http.request.ResponseQueue;
 import io.latchkey.server.http.request.Visitor;
 import io.latchkey.server.lock.Deadlocks;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.json.JsonObject;
 import java.util.HashMap;
 import java.util.List;
@@ -36,7 +37,7 @@ public final class LockEventRoutes {
     private final HttpLoop loop;
     private final EventRoutes streams;
     /** What each client has been told, and how many looks ago. */
-    private final Map<HttpServerResponse, Told> told = new HashMap<>();
+    private final Map<ResponseQueue, Told> told = new HashMap<>();
 
     private @Nullable Long timer;
 
@@ -53,19 +54,17 @@ public final class LockEventRoutes {
     }
 
     private void events(ApiRequest request) {
-        HttpServerResponse response = streams.open(request, this::leave);
+        ResponseQueue response = streams.open(request);
         Deadlocks.State state = loop.locks().deadlocks();
         long changes = loop.locks().changes();
         response.write(frame(request.visitor(), state));
         response.write(frame(changes));
         told.put(response, new Told(request.visitor(), state, changes, 0));
+        RequestLimiter.onOver(
+                request.context(), () -> request.context().vertx().runOnContext(later -> told.remove(response)));
         if (timer == null) {
             timer = request.context().vertx().setPeriodic(LOOK_MS, ignored -> look());
         }
-    }
-
-    private void leave(HttpServerResponse response) {
-        told.remove(response);
     }
 
     private void look() {
@@ -74,7 +73,7 @@ public final class LockEventRoutes {
         refuseWhoMayNot();
         int looksPerBeat = (int) Math.max(1, loop.config().limits().heartbeatMs() / LOOK_MS);
         told.replaceAll((response, last) -> {
-            if (response.writeQueueFull()) {
+            if (response.isFull()) {
                 return last;
             }
             boolean same = state.equals(last.state()) && changes == last.changes();
@@ -96,7 +95,7 @@ public final class LockEventRoutes {
 
     private void refuseWhoMayNot() {
         AccessRights rights = loop.rights(loop.view().tree());
-        for (Map.Entry<HttpServerResponse, Told> one : List.copyOf(told.entrySet())) {
+        for (Map.Entry<ResponseQueue, Told> one : List.copyOf(told.entrySet())) {
             Proof proof = one.getValue().visitor().proof();
             String whyInvalid = proof.whyInvalid(loop.view().tree(), rights);
             Decision decision = rights.decide(proof.who(), Verb.READ, Target.lock(""));

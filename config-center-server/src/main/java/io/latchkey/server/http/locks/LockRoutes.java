@@ -42,9 +42,11 @@ public record LockRoutes(HttpLoop loop, QueueKind kind) {
         return List.of(
                 // first, since Vert.x takes /acquire/* for /acquire too
                 Endpoint.of(POST, kind.taking, kind.need(), this::acquire, kind.parameter),
-                Endpoint.of(POST, kind.givingBack, kind.need(), this::release, kind.parameter),
+                Endpoint.of(POST, kind.givingBack, kind.need(), this::release, kind.parameter)
+                        .asEssential(),
                 Endpoint.of(POST, kind.taking + rest, kind.need(), this::acquire),
-                Endpoint.of(POST, kind.givingBack + rest, kind.need(), this::release));
+                Endpoint.of(POST, kind.givingBack + rest, kind.need(), this::release)
+                        .asEssential());
     }
 
     private void acquire(ApiRequest request) {

@@ -11,6 +11,7 @@ import io.latchkey.server.config.ConfigWrite.Condition;
 import io.latchkey.server.config.SyntaxCheck;
 import io.latchkey.server.lock.LeaseCredentials;
 import io.latchkey.server.lock.LockInspection;
+import io.latchkey.server.loop.MemoryBudget;
 import io.latchkey.server.peer.EnsembleConfig;
 import io.latchkey.zab.tree.Submission.Note;
 import io.vertx.core.Future;
@@ -45,6 +46,10 @@ public final class ApiRequest {
 
     private static final int AUTHOR_MAX = 200;
     private static final int COMMENT_MAX = 2_000;
+
+    /** A parsed JSON value takes up to about 100 bytes however short its text is. */
+    private static final long JSON_VALUES_MAX = MemoryBudget.ofProcess().http() / 64;
+
     private static final Pattern TEXT_ALONE = Pattern.compile("(?i)\\s*text/plain\\s*(;[^,]*)?");
 
     private final RoutingContext context;
@@ -313,11 +318,29 @@ public final class ApiRequest {
 
     /** The body as a JSON object. */
     public JsonObject json() {
+        byte[] body = bytes();
+        if (jsonValues(body) > JSON_VALUES_MAX) {
+            throw Problem.tooLarge("the body must not contain more than " + JSON_VALUES_MAX
+                    + " JSON values; split it into several requests");
+        }
         try {
-            return new JsonObject(Buffer.buffer(bytes()));
+            return new JsonObject(Buffer.buffer(body));
         } catch (DecodeException e) {
             throw Problem.badRequest("the body is no JSON object");
         }
+    }
+
+    /** Counts the separators outside strings, without building the values. */
+    private static int jsonValues(byte[] json) {
+        int values = 0;
+        boolean inString = false;
+        boolean escaped = false;
+        for (byte b : json) {
+            inString ^= b == '"' && !escaped;
+            escaped = inString && b == '\\' && !escaped;
+            values += !inString && (b == ',' || b == '[' || b == '{') ? 1 : 0;
+        }
+        return values;
     }
 
     /** The body as a JSON object with these fields at most. */
@@ -346,7 +369,7 @@ public final class ApiRequest {
             if (!response.headers().contains("Content-Type")) {
                 response.putHeader("Content-Type", Content.JSON_TYPE);
             }
-            Responses.end(context.request(), body);
+            Responses.end(context, body, endpoint.writes() || endpoint.essential());
         }
     }
 

@@ -18,6 +18,7 @@ import java.util.regex.Pattern;
  * @param open whether it ignores query parameters that it does not know, since others make its address
  * @param administrative whether it takes something away from others; then it needs the {@link AdminKey} while there are
  *                       no users
+ * @param essential whether it is served from reserved capacity when the server is at its connection or request limit
  */
 public record Endpoint(
         HttpMethod method,
@@ -27,7 +28,8 @@ public record Endpoint(
         Action action,
         Content content,
         boolean open,
-        boolean administrative) {
+        boolean administrative,
+        boolean essential) {
     /** Carries out the operation, on the loop. {@link Problem#of} turns exceptions into answers. */
     public interface Action {
         void perform(ApiRequest request);
@@ -35,7 +37,7 @@ public record Endpoint(
 
     public static Endpoint of(HttpMethod method, String template, Need need, Action action, String... query) {
         Content content = method.equals(HttpMethod.POST) ? Content.JSON : Content.NONE;
-        return new Endpoint(method, template, need, Set.of(query), action, content, false, false);
+        return new Endpoint(method, template, need, Set.of(query), action, content, false, false, false);
     }
 
     /** Reads the tree, of this server or, if the sender wants that, with all that is committed anywhere. */
@@ -47,17 +49,22 @@ public record Endpoint(
 
     /** The same operation, with a body. */
     public Endpoint taking(Content body) {
-        return new Endpoint(method, template, need, query, action, body, open, administrative);
+        return new Endpoint(method, template, need, query, action, body, open, administrative, essential);
     }
 
     /** The same operation, for whoever adds parameters of his own to its address. */
     public Endpoint ignoringOthers() {
-        return new Endpoint(method, template, need, query, action, content, true, administrative);
+        return new Endpoint(method, template, need, query, action, content, true, administrative, essential);
     }
 
     /** The same operation, for administrators only. */
     public Endpoint forAdministrators() {
-        return new Endpoint(method, template, need, query, action, content, open, true);
+        return new Endpoint(method, template, need, query, action, content, open, true, essential);
+    }
+
+    /** The same operation as an essential one: a probe, monitoring, a lease renewal, or one that frees resources. */
+    public Endpoint asEssential() {
+        return new Endpoint(method, template, need, query, action, content, open, administrative, true);
     }
 
     /** The address as vertx-web writes it. */

@@ -7,6 +7,7 @@ import io.latchkey.server.follow.DeliveryTable;
 import io.latchkey.server.lock.LeaseService;
 import io.latchkey.server.lock.LockWatch;
 import io.latchkey.server.loop.Attention;
+import io.latchkey.server.loop.MemoryLedger;
 import io.latchkey.server.ops.ClusterPast;
 import io.latchkey.server.ops.ClusterView;
 import io.latchkey.server.ops.ServerReport;
@@ -37,6 +38,7 @@ import org.jspecify.annotations.Nullable;
  * @param attention what a person should look at
  * @param past what this server has seen of the ensemble
  * @param certificates of ports other than that of HTTP, by the first word of their settings
+ * @param usage counts the connections and requests of the HTTP server
  */
 public record HttpDependencies(
         ZabServer engine,
@@ -51,9 +53,14 @@ public record HttpDependencies(
         @Nullable OidcProvider provider,
         Attention attention,
         ClusterPast past,
-        Map<String, PortTls> certificates) {
+        Map<String, PortTls> certificates,
+        HttpUsage usage) {
     public HttpDependencies {
         certificates = Map.copyOf(certificates);
+    }
+
+    public MemoryLedger ledger() {
+        return cluster.status().room().ledger();
     }
 
     /** Of all ports that speak TLS, in a fixed order. */

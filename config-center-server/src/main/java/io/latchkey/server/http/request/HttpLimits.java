@@ -3,9 +3,8 @@ package io.latchkey.server.http.request;
 /**
  * The limits of the HTTP API of one server.
  *
- * @param connectionsMax connections at a time; one more is closed at once. This is also the limit for requests under
- *                       way
- * @param streamsMax event streams at a time, of {@code connectionsMax}
+ * @param connectionsMax the maximum number of connections, and of requests in progress; see {@link ConnectionGate}
+ * @param streamsMax the maximum number of event streams and long polls
  * @param heartbeatMs pause after which an event stream says that it is alive
  * @param idleTimeoutMs a connection on which nothing is sent for this time is closed; more than {@code heartbeatMs}
  * @param answerTimeoutMs if a write takes longer, the answer says that its outcome is unknown
@@ -22,15 +21,12 @@ public record HttpLimits(
         long memoryBytes) {
     public static final HttpLimits DEFAULT = new HttpLimits(1_000, 500, 15_000, 60_000, 20_000, 1_000_000, 64 << 20);
 
-    /** Clients of other configuration centers have a request under way all the time, which costs little. */
-    private static final int POLLS_MAX = 10_000;
-
     private static final int HANDSHAKE_TIMEOUT_MS_MAX = 10_000;
     /** Of values that a transaction takes, in base64 or with a {@code \\} here and there. */
     private static final int RELEASE_BYTES_MAX = 4_000_000;
 
     /** A body, what it is parsed to, and the transaction that comes of it. */
-    private static final int COPIES = 4;
+    static final int COPIES = 4;
 
     private static final int ANSWER_BYTES_MAX = 16_000_000;
 
@@ -43,26 +39,15 @@ public record HttpLimits(
         }
     }
 
-    /** The same, with room for clients that follow by requests that wait. */
-    public HttpLimits withPolls() {
+    /** The same with other limits for connections and for waiting requests. */
+    public HttpLimits withConnections(int connections, int streams) {
         return new HttpLimits(
-                Math.max(connectionsMax, POLLS_MAX),
-                streamsMax,
-                heartbeatMs,
-                idleTimeoutMs,
-                answerTimeoutMs,
-                valueBytesMax,
-                memoryBytes);
+                connections, streams, heartbeatMs, idleTimeoutMs, answerTimeoutMs, valueBytesMax, memoryBytes);
     }
 
     public HttpLimits withMemory(long bytes) {
         return new HttpLimits(
                 connectionsMax, streamsMax, heartbeatMs, idleTimeoutMs, answerTimeoutMs, valueBytesMax, bytes);
-    }
-
-    /** Bytes of bodies that may be on their way together. */
-    public long bodiesBytesMax() {
-        return memoryBytes / COPIES;
     }
 
     /** Bytes of values in one answer; who wants more asks again. */

@@ -1,12 +1,12 @@
 package io.latchkey.server.http.request;
 
+import io.latchkey.server.loop.BufferCharge;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
-import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.ext.web.RoutingContext;
 
-/** How problems are sent. */
+/** Sends response bodies and problems. */
 public final class Responses {
     private static final String RETRY_AFTER_SECONDS = "1";
     /** An error code of HTTP/2. */
@@ -14,14 +14,31 @@ public final class Responses {
 
     private Responses() {}
 
-    /** Sends the body; for HEAD, sends only the same headers. */
-    public static void end(HttpServerRequest request, Buffer body) {
-        if (request.method().equals(HttpMethod.HEAD)) {
-            request.response()
-                    .putHeader("Content-Length", Integer.toString(body.length()))
+    /** Sends the body; for HEAD, only its length. Responds with status 503 if a large body does not fit in memory. */
+    public static void end(RoutingContext context, Buffer body) {
+        end(context, body, !context.request().method().equals(HttpMethod.GET));
+    }
+
+    /** @param urgent whether the response must not be replaced by status 503, for example because it reports a write */
+    static void end(RoutingContext context, Buffer body, boolean urgent) {
+        HttpServerResponse response = context.response();
+        if (context.request().method().equals(HttpMethod.HEAD)) {
+            response.putHeader("Content-Length", Integer.toString(body.length()))
                     .end();
+            return;
+        } else if (body.length() <= BufferCharge.SMALL_BYTES) {
+            response.end(body);
+            return;
+        }
+        ResponseQueue queue = RequestLimiter.responseQueue(context);
+        if (queue.offer(body, urgent)) {
+            response.putHeader("Content-Length", Integer.toString(body.length()));
+            queue.end();
+        } else if (urgent) {
+            queue.abort();
         } else {
-            request.response().end(body);
+            response.headers().remove("ETag").remove("Content-Encoding").set("Cache-Control", "no-store");
+            fail(context, Problem.overloaded("the memory for unsent responses is exhausted; retry later"));
         }
     }
 
@@ -43,6 +60,6 @@ public final class Responses {
             response.putHeader("Retry-After", RETRY_AFTER_SECONDS);
         }
         response.setStatusCode(problem.status()).putHeader("Content-Type", Problem.CONTENT_TYPE);
-        end(context.request(), problem.toJson().toBuffer());
+        end(context, problem.toJson().toBuffer(), true);
     }
 }

@@ -97,7 +97,14 @@ public final class StatusCommand extends ApiCommand {
             JsonNode room = answer.path("room");
             Stream.of(
                             new Room("data", room.path("dataBytes"), room.path("dataBytesMax"), true),
-                            new Room("clients", room.path("clients"), room.path("clientsMax"), false))
+                            new Room("clients", room.path("clients"), room.path("clientsMax"), false),
+                            new Room("watches", room.path("watchBytes"), room.path("watchBytesMax"), true),
+                            new Room(
+                                    "HTTP connections",
+                                    room.path("httpConnections"),
+                                    room.path("httpConnectionsMax"),
+                                    false),
+                            new Room("HTTP waiting", room.path("httpWaiting"), room.path("httpWaitingMax"), false))
                     .filter(each -> each.max.asLong() > 0)
                     .sorted(Comparator.comparing(Room::percent).reversed())
                     .forEach(each -> rooms.row(

@@ -66,11 +66,17 @@ public final class Contents {
     private final GrayReleases grayReleases = new GrayReleases();
     private final KeyUnfolding reader = new KeyUnfolding();
     /** Of whole namespaces, as those have them who may read all and get no gray release. */
-    private final Cache<ZNode, List<PropertyDocument>> whole =
-            Caffeine.newBuilder().weakKeys().executor(Runnable::run).build();
+    private final Cache<ZNode, List<PropertyDocument>> whole = Caffeine.newBuilder()
+            .weakKeys()
+            .softValues()
+            .executor(Runnable::run)
+            .build();
 
-    private final Cache<byte[], String> md5s =
-            Caffeine.newBuilder().weakKeys().executor(Runnable::run).build();
+    private final Cache<byte[], String> md5s = Caffeine.newBuilder()
+            .weakKeys()
+            .softValues()
+            .executor(Runnable::run)
+            .build();
 
     /** When namespaces have changed last, as long as nothing below this node does. */
     private final Map<String, Long> changed = new HashMap<>();
@@ -137,6 +143,9 @@ public final class Contents {
      * @param names of namespaces; those that begin so and go on with {@code -} count too
      */
     public Future<DataTree> until(ApiRequest request, Set<String> names, Predicate<DataTree> over, long waitMs) {
+        if (waitMs > 0) {
+            RequestLimiter.beginWaiting(request.context());
+        }
         return shown(waits.until(end -> RequestLimiter.onOver(request.context(), end), names, over, waitMs));
     }
 
@@ -318,8 +327,11 @@ public final class Contents {
         private static final int BACK_MAX = 20;
 
         /** Files that have been read, by the object that holds their value: those of a tree never change. */
-        private final Cache<byte[], List<PropertyDocument>> files =
-                Caffeine.newBuilder().weakKeys().executor(Runnable::run).build();
+        private final Cache<byte[], List<PropertyDocument>> files = Caffeine.newBuilder()
+                .weakKeys()
+                .softValues()
+                .executor(Runnable::run)
+                .build();
 
         /** The files by name, then the keys that are none; each wins over those before it. */
         List<PropertyDocument> read(ConfigTree center, String namespace, SortedMap<String, byte[]> values) {

@@ -2,6 +2,8 @@ package io.latchkey.server.clientsof;
 
 import io.latchkey.server.clientsof.NacosKey.Listened;
 import io.latchkey.server.http.request.Problem;
+import io.latchkey.server.loop.BufferCharge;
+import io.latchkey.server.loop.MemoryAccount;
 import io.latchkey.zab.tree.DataTree;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
@@ -23,6 +25,11 @@ final class GrpcClient {
     /** A client opens another connection for each 3,000. */
     private static final int KEYS_MAX = 10_000;
 
+    /** One listened key without its text, including a change notification that the client has not read. */
+    private static final int KEY_BYTES = 1 << 10;
+
+    private static final int UNSENT_SPARE = 16;
+
     private final Contents contents;
     private final NacosConfigs configs;
     private final WriteStream<Buffer> stream;
@@ -31,7 +38,11 @@ final class GrpcClient {
     private @Nullable Asker asker;
     private Runnable endWait = () -> {};
     private int keys;
+    private final MemoryAccount account;
+    private final BufferCharge charge;
+    private long keyBytes;
     private long pushes;
+    private int unsent;
     /** Only the last one counts. */
     private long waits;
 
@@ -50,7 +61,14 @@ final class GrpcClient {
     }
 
     /** @param labels what the client says of itself */
-    GrpcClient(Contents contents, NacosConfigs configs, WriteStream<Buffer> stream, Map<String, String> labels) {
+    GrpcClient(
+            Contents contents,
+            NacosConfigs configs,
+            MemoryAccount account,
+            WriteStream<Buffer> stream,
+            Map<String, String> labels) {
+        this.account = account;
+        this.charge = new BufferCharge(account);
         this.contents = contents;
         this.configs = configs;
         this.stream = stream;
@@ -76,6 +94,14 @@ final class GrpcClient {
         if (keys + added > KEYS_MAX) {
             throw Problem.badRequest("one connection listens to " + KEYS_MAX + " configurations at most");
         }
+        long bytes = listened.stream()
+                .filter(each -> !follows(each.key()))
+                .mapToLong(GrpcClient::bytes)
+                .sum();
+        if (bytes > 0 && !account.hasRoom(bytes + account.limit() / 8)) {
+            account.rejected();
+            throw Problem.overloaded("the memory for subscriptions is exhausted; see 'latchkey memory'");
+        }
         asker = who;
         List<NacosKey> changed = configs.changed(tree, who, listened);
         Set<NacosKey> outdated = new HashSet<>(changed);
@@ -89,9 +115,9 @@ final class GrpcClient {
                 namespaces.put(key.namespace(), followed);
                 more = true;
             }
-            if (followed.byName.put(key.name(), each) == null) {
-                keys++;
-            }
+            Listened before = followed.byName.put(key.name(), each);
+            keys += before == null ? 1 : 0;
+            charge(bytes(each) - (before == null ? 0 : bytes(before)));
             if (outdated.contains(key)) {
                 followed.told.add(key.name());
             } else {
@@ -115,8 +141,11 @@ final class GrpcClient {
     void forget(List<Listened> listened) {
         for (Listened each : listened) {
             Followed followed = namespaces.get(each.key().namespace());
-            if (followed != null && followed.byName.remove(each.key().name()) != null) {
+            Listened before =
+                    followed == null ? null : followed.byName.remove(each.key().name());
+            if (followed != null && before != null) {
                 keys--;
+                charge(-bytes(before));
                 followed.told.remove(each.key().name());
                 if (followed.byName.isEmpty()) {
                     namespaces.remove(each.key().namespace());
@@ -124,6 +153,15 @@ final class GrpcClient {
                 }
             }
         }
+    }
+
+    private static long bytes(Listened listened) {
+        return KEY_BYTES + 4L * listened.toString().length();
+    }
+
+    private void charge(long bytes) {
+        keyBytes += bytes;
+        charge.resize(gone ? 0 : keyBytes);
     }
 
     private void leave(String namespace) {
@@ -208,8 +246,16 @@ final class GrpcClient {
     }
 
     private void send(String type, JsonObject body) {
+        if (gone) {
+            return;
+        } else if (unsent >= keys + UNSENT_SPARE) {
+            end(); // the client does not read its notifications; it reconnects and listens again
+            return;
+        }
+        unsent++;
         stream.write(GrpcPayload.of(type, body.put("requestId", String.valueOf(++pushes)))
-                .write());
+                        .write())
+                .onComplete(sent -> unsent--);
     }
 
     // ---- the end
@@ -242,6 +288,7 @@ final class GrpcClient {
     void left() {
         if (!gone) {
             gone = true;
+            charge(0);
             waits++;
             endWait.run();
             namespaces.keySet().forEach(this::leave);

@@ -2,6 +2,7 @@ package io.latchkey.server.clientsof;
 
 import io.latchkey.server.access.TlsFault;
 import io.latchkey.server.clientsof.NacosKey.Listened;
+import io.latchkey.server.http.request.ConnectionSlot;
 import io.latchkey.server.http.request.Credentials;
 import io.latchkey.server.http.request.HttpConfig;
 import io.latchkey.server.http.request.HttpLoop;
@@ -56,12 +57,16 @@ final class GrpcDoor {
     /** In this time clients have found another server, if there is one. */
     private static final int MOVE_MS = 1_000;
 
+    /** The labels in a setup message are retained for the life of the connection. */
+    private static final int SETUP_BYTES_MAX = 8 << 10;
+
     private final QuietLog refusals = new QuietLog(LoggerFactory.getLogger(GrpcDoor.class), System::nanoTime);
     private final Vertx vertx;
     private final HttpLoop loop;
     private final Contents contents;
     private final NacosConfigs configs;
     private final GrpcAnswers answers;
+    private final GrpcMemory memory;
     private final Map<HttpConnection, GrpcClient> clients = new HashMap<>();
     private @Nullable HttpServer server;
     /** Once the server stops. */
@@ -74,6 +79,7 @@ final class GrpcDoor {
         this.vertx = vertx;
         this.loop = loop;
         this.contents = contents;
+        this.memory = new GrpcMemory(vertx, loop.dependencies().ledger());
         this.configs = configs;
         this.answers = new GrpcAnswers(loop, contents, configs, signIn, new Credentials(loop));
     }
@@ -116,7 +122,9 @@ final class GrpcDoor {
     /** Browsers can't send this to another site's port, as they could with HTTP/1.1. */
     private void admit(HttpServerRequest request, GrpcServer calls) {
         if (request.version() == HttpVersion.HTTP_2) {
-            calls.handle(request);
+            if (memory.admit(request)) {
+                calls.handle(request);
+            }
         } else {
             refusals.warn(
                     "http",
@@ -146,9 +154,18 @@ final class GrpcDoor {
 
     private void answer(GrpcServerRequest<Buffer, Buffer> call, Buffer bytes) {
         GrpcPayload request = read(call, bytes);
-        if (request == null) {
-            return;
+        if (request != null) {
+            memory.serve(
+                    call,
+                    bytes.length(),
+                    request.type().equals("ConfigQueryRequest"),
+                    () -> answer(call, request).map(GrpcPayload::write),
+                    () -> GrpcAnswers.error(503, "this server is short of memory; retry later")
+                            .write());
         }
+    }
+
+    private Future<GrpcPayload> answer(GrpcServerRequest<Buffer, Buffer> call, GrpcPayload request) {
         HttpConnection connection = call.connection();
         GrpcClient known = clients.get(connection);
         GrpcClient client = known == null || known.hasLeft() ? null : known;
@@ -160,12 +177,15 @@ final class GrpcDoor {
             case "HealthCheckRequest" -> serving().map(yes -> healthy(client));
             default -> answers.answer(request, client, connection);
         };
-        answer.recover(late -> Future.succeededFuture(
-                        GrpcAnswers.error(503, "this server has no leader at the moment, or stops: ask another one")))
-                .onSuccess(reply -> call.response().end(reply.write()));
+        return answer.recover(late -> Future.succeededFuture(
+                GrpcAnswers.error(503, "this server has no leader at the moment, or stops: ask another one")));
     }
 
     private @Nullable GrpcPayload read(GrpcServerRequest<Buffer, Buffer> call, Buffer bytes) {
+        ConnectionSlot slot = ConnectionSlot.of(call.connection());
+        if (slot != null) {
+            slot.messageDecoded(bytes.length());
+        }
         try {
             return GrpcPayload.read(bytes);
         } catch (GrpcPayload.Malformed e) {
@@ -209,7 +229,19 @@ final class GrpcDoor {
         if (message == null || !message.type().equals("ConnectionSetupRequest") || clients.containsKey(connection)) {
             return;
         }
-        GrpcClient client = new GrpcClient(contents, configs, call.response(), ConnectionLabels.of(message.body()));
+        if (bytes.length() > SETUP_BYTES_MAX) {
+            call.response()
+                    .status(GrpcStatus.RESOURCE_EXHAUSTED)
+                    .statusMessage("a connection setup must not exceed " + SETUP_BYTES_MAX + " bytes")
+                    .end();
+            return;
+        }
+        GrpcClient client = new GrpcClient(
+                contents,
+                configs,
+                loop.dependencies().ledger().watches,
+                call.response(),
+                ConnectionLabels.of(message.body()));
         clients.put(connection, client);
         if (message.body().getValue("abilityTable") instanceof JsonObject) {
             client.confirmSetup();

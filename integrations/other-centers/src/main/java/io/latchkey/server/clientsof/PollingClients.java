@@ -2,6 +2,8 @@ package io.latchkey.server.clientsof;
 
 import io.latchkey.server.follow.DeliveryTable;
 import io.latchkey.server.follow.FollowingClient;
+import io.latchkey.server.follow.SubscriptionCharge;
+import io.latchkey.server.loop.MemoryAccount;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -16,19 +18,25 @@ public final class PollingClients {
     /** Longer than a client waits between two requests, also after a failed one. */
     private static final long SILENT_NANOS_MAX = TimeUnit.SECONDS.toNanos(150);
 
-    /** Clients choose their names. Beyond this, new ones are served as all others, and missing in the delivery. */
-    private static final int CLIENTS_MAX = 50_000;
-
     private final DeliveryTable deliveries;
     private final LongSupplier nanoClock;
+    private final MemoryAccount account;
     private final Map<Id, Heard> heard = new ConcurrentHashMap<>();
 
     private record Id(long client, String namespace) {}
 
-    private record Heard(FollowingClient who, long nanos) {}
+    private record Heard(FollowingClient who, SubscriptionCharge charge, long nanos) {
+        Heard at(long later) {
+            return new Heard(who, charge, later);
+        }
+    }
 
-    /** @param nanoClock as {@link System#nanoTime} */
-    public PollingClients(DeliveryTable deliveries, LongSupplier nanoClock) {
+    /**
+     * @param account is charged for each client; one that does not fit is served, but missing from the delivery report
+     * @param nanoClock as {@link System#nanoTime}
+     */
+    public PollingClients(DeliveryTable deliveries, MemoryAccount account, LongSupplier nanoClock) {
+        this.account = account;
         this.deliveries = deliveries;
         this.nanoClock = nanoClock;
     }
@@ -36,28 +44,37 @@ public final class PollingClients {
     /** It follows a namespace, and has everything up to that zxid. */
     void holds(FollowingClient who, long zxid) {
         Id asking = new Id(who.client(), who.namespace());
-        if (who.problem() == null && (heard.size() < CLIENTS_MAX || heard.containsKey(asking))) {
-            Heard now = heard.compute(asking, (id, before) -> {
-                if (before == null || !before.who().equals(who)) {
-                    deliveries.joined(who, 0);
-                    return new Heard(who, nanoClock.getAsLong());
-                }
-                return new Heard(before.who(), nanoClock.getAsLong());
-            });
+        if (who.problem() != null) {
+            return;
+        }
+        Heard now = heard.compute(asking, (id, before) -> {
+            if (before != null && before.who().equals(who)) {
+                return before.at(nanoClock.getAsLong());
+            } else if (before != null) {
+                before.charge().release();
+            }
+            SubscriptionCharge charge = new SubscriptionCharge(account, who);
+            // these records are optional, so they leave half of the account to watches
+            if (!account.hasRoom(account.limit() / 2) || !charge.tryCharge(List.of())) {
+                return null;
+            }
+            deliveries.joined(who, 0);
+            return new Heard(who, charge, nanoClock.getAsLong());
+        });
+        if (now != null) {
             deliveries.taken(now.who(), zxid, 0, List.of());
         }
     }
 
     /** It is still there, and says nothing of what it has. */
     void hears(FollowingClient who) {
-        heard.computeIfPresent(
-                new Id(who.client(), who.namespace()), (id, before) -> new Heard(before.who(), nanoClock.getAsLong()));
+        heard.computeIfPresent(new Id(who.client(), who.namespace()), (id, before) -> before.at(nanoClock.getAsLong()));
     }
 
     /** It is still there, and has what it had: up to that zxid, if nobody knows of it any more. */
     void stays(FollowingClient who, long zxid) {
         Id asking = new Id(who.client(), who.namespace());
-        if (heard.computeIfPresent(asking, (id, before) -> new Heard(before.who(), nanoClock.getAsLong())) == null) {
+        if (heard.computeIfPresent(asking, (id, before) -> before.at(nanoClock.getAsLong())) == null) {
             holds(who, zxid);
         }
     }
@@ -66,6 +83,7 @@ public final class PollingClients {
     void gone(FollowingClient who) {
         Heard last = heard.remove(new Id(who.client(), who.namespace()));
         if (last != null) {
+            last.charge().release();
             deliveries.gone(last.who(), false);
         }
     }
@@ -75,6 +93,7 @@ public final class PollingClients {
         long now = nanoClock.getAsLong();
         heard.forEach((id, last) -> {
             if (now - last.nanos() > SILENT_NANOS_MAX && heard.remove(id, last)) {
+                last.charge().release();
                 deliveries.gone(last.who(), false);
             }
         });

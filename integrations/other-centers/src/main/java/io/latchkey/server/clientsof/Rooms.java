@@ -20,7 +20,8 @@ public final class Rooms implements OtherClients {
     public static final class Found implements Provider {
         @Override
         public ForLoops serve(HttpDependencies dependencies) {
-            PollingClients polling = new PollingClients(dependencies.deliveries(), System::nanoTime);
+            PollingClients polling =
+                    new PollingClients(dependencies.deliveries(), dependencies.ledger().watches, System::nanoTime);
             return (vertx, loop, nacosPort) -> new Rooms(vertx, loop, new Contents(vertx, loop, polling), nacosPort);
         }
     }

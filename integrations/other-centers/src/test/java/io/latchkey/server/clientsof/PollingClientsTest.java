@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.server.follow.DeliveryTable;
 import io.latchkey.server.follow.FollowingClient;
+import io.latchkey.server.loop.MemoryBudget;
+import io.latchkey.server.loop.MemoryLedger;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -12,7 +14,8 @@ class PollingClientsTest {
     private static final int MOST = 50_000;
 
     private final DeliveryTable deliveries = new DeliveryTable(() -> 1);
-    private final PollingClients polling = new PollingClients(deliveries, () -> 1);
+    private final PollingClients polling =
+            new PollingClients(deliveries, new MemoryLedger(new MemoryBudget(128 << 20)).watches, () -> 1);
 
     private static FollowingClient client(int number) {
         return new FollowingClient(number, 0, "shop", "", "app-" + number, "one", "127.0.0.1", Map.of());
@@ -23,7 +26,7 @@ class PollingClientsTest {
         for (int i = 0; i <= MOST; i++) {
             polling.holds(client(i), 1);
         }
-        assertThat(deliveries.of("shop")).hasSize(MOST);
+        assertThat(deliveries.of("shop")).hasSizeBetween(1_000, MOST / 2);
         polling.holds(client(0), 7);
         assertThat(deliveries.of("shop")).anyMatch(known -> known.receipt().zxid() == 7);
     }

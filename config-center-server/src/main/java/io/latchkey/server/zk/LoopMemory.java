@@ -1,0 +1,100 @@
+package io.latchkey.server.zk;
+
+import io.latchkey.server.loop.MemoryLedger;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+
+/**
+ * Applies the memory limits to the connections of one event loop of the client port. A connection that needs more
+ * buffer memory than is available waits here, and stalled connections are closed when others need their memory. Loop
+ * only.
+ */
+final class LoopMemory {
+    private static final int RESUMED_AT_ONCE = 64;
+
+    final MemoryLedger ledger;
+    private final Executor loop;
+    private final Set<ZkConnection> waiting = new LinkedHashSet<>();
+
+    /** The large values that queued frames refer to, with their reference counts. Each value is charged once. */
+    private final IdentityHashMap<byte[], Integer> payloads = new IdentityHashMap<>();
+
+    /** The number of connections that are receiving a large request. */
+    private int receiving;
+
+    private boolean resumeScheduled;
+
+    LoopMemory(MemoryLedger ledger, Executor loop) {
+        this.ledger = ledger;
+        this.loop = loop;
+    }
+
+    void retain(byte[] payload) {
+        if (payloads.merge(payload, 1, Integer::sum) == 1) {
+            ledger.responses.charge(payload.length);
+        }
+    }
+
+    void release(byte[] payload) {
+        if (payloads.computeIfPresent(payload, (same, count) -> count == 1 ? null : count - 1) == null) {
+            ledger.responses.release(payload.length);
+        }
+    }
+
+    /**
+     * Whether a connection may read the rest of a large request; if so, {@link #endReceiving} must follow. One
+     * connection always may, so that partial requests cannot block each other.
+     */
+    boolean tryBeginReceiving(long bytes) {
+        boolean admitted = receiving == 0 || ledger.requests.hasRoom(bytes);
+        receiving += admitted ? 1 : 0;
+        return admitted;
+    }
+
+    void endReceiving() {
+        receiving--;
+        freed();
+    }
+
+    /** Calls {@link ZkConnection#resume} when memory may be available again. */
+    void await(ZkConnection connection) {
+        waiting.add(connection);
+    }
+
+    void forget(ZkConnection connection) {
+        waiting.remove(connection);
+    }
+
+    /** Reports that a connection of this loop has released memory. */
+    void freed() {
+        if (!waiting.isEmpty() && !resumeScheduled) {
+            resumeScheduled = true;
+            loop.execute(() -> {
+                resumeScheduled = false;
+                resume(RESUMED_AT_ONCE);
+            });
+        }
+    }
+
+    private void resume(int max) {
+        for (ZkConnection connection : waiting.stream().limit(max).toList()) {
+            if (connection.mayResume() && waiting.remove(connection)) {
+                connection.resume();
+            }
+        }
+    }
+
+    /** Runs periodically. It also notices memory that other loops and ports have released. */
+    void sweep(Supplier<List<ZkConnection>> connections, int intervalMs) {
+        if (ledger.sendBuffers.isUnderPressure()
+                || ledger.responses.isUnderPressure()
+                || ledger.requests.isUnderPressure()) {
+            connections.get().forEach(connection -> connection.closeIfStalled(intervalMs));
+        }
+        resume(Integer.MAX_VALUE);
+    }
+}
