@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -50,14 +51,27 @@ class ReleasedProgramTest {
             node.done("namespace", "limited", "--nodes", "100");
             get(node, "/metrics").lines().forEach(line -> {
                 String[] words = line.split(" ");
-                lines.add(
-                        line.startsWith("# TYPE")
-                                ? words[2] + " " + words[3]
-                                : line.replaceAll("=\"[^\"]*\"", "").replaceFirst(" [^ ]*$", ""));
+                if (line.startsWith("# TYPE")) {
+                    lines.add(words[2] + " " + words[3]);
+                } else if (!line.startsWith("#")) {
+                    lines.addAll(series(line));
+                }
             });
             new JsonObject(get(node, "/commands/monitor")).fieldNames().forEach(name -> lines.add("mntr zk_" + name));
         }
         Released.check("metrics", lines);
+    }
+
+    /** One line per label, so that adding a label is not reported as a break. */
+    private static List<String> series(String sample) {
+        String[] parts =
+                sample.replaceAll("=\"[^\"]*\"", "").replaceFirst(" [^ ]*$", "").split("[{},]");
+        return parts.length == 1
+                ? List.of(parts[0])
+                : Stream.of(parts)
+                        .skip(1)
+                        .map(label -> parts[0] + "{" + label + "}")
+                        .toList();
     }
 
     private static String get(OneNode node, String path) throws Exception {
