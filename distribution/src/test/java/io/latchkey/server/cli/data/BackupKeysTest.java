@@ -125,6 +125,8 @@ class BackupKeysTest {
         refused(CliRun.of("restore", file, "--dry-run"), ExitCode.USAGE, "say which, by --only");
         Path broken = Files.write(dir.resolve("broken"), new byte[] {1, 2, 3});
         refused(server.run("restore", broken.toString(), "--only", "odd"), ExitCode.FAILED, broken.toString());
-        assertThat(server.done("releases", "odd")).contains("1").doesNotContain("2 ");
+        assertThat(server.done("releases", "odd").lines())
+                .as("the header and one release")
+                .hasSize(2);
     }
 }
