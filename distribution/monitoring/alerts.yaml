@@ -133,11 +133,11 @@ groups:
           summary: "{{ $labels.instance }} has {{ $value | humanizePercentage }} of its file descriptors in use"
           description: Before they run out, it refuses connections. Raise LimitNOFILE of the service, or see who connects so often.
       - alert: LatchkeyNamespaceMemory
-        expr: max by (job, namespace) (latchkey_namespace_memory_ratio) > 0.7
+        expr: max by (job, namespace, config_namespace) (latchkey_namespace_memory_ratio) > 0.7
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "namespace {{ $labels.namespace }} takes {{ $value | humanizePercentage }} of the memory that one may take"
+          summary: "namespace {{ or $labels.config_namespace $labels.namespace }} takes {{ $value | humanizePercentage }} of the memory that one may take"
           description: At 100 percent, writes that add data to it are refused. "/readyz?verbose" says what to do.
       - alert: LatchkeyClocksDiffer
         expr: latchkey_clock_difference_seconds > 10

@@ -276,9 +276,9 @@ tests:
   - name: one namespace grows, another one does not
     interval: 1m
     input_series:
-      - {series: 'latchkey_namespace_memory_ratio{job="latchkey", instance="a", namespace="wild"}', values: "0.5x10 0.75x50"}
-      - {series: 'latchkey_namespace_memory_ratio{job="latchkey", instance="b", namespace="wild"}', values: "0.5x10 0.75x50"}
-      - {series: 'latchkey_namespace_memory_ratio{job="latchkey", instance="a", namespace="tame"}', values: "0.5x60"}
+      - {series: 'latchkey_namespace_memory_ratio{job="latchkey", instance="a", namespace="kube", config_namespace="wild"}', values: "0.5x10 0.75x50"}
+      - {series: 'latchkey_namespace_memory_ratio{job="latchkey", instance="b", namespace="kube", config_namespace="wild"}', values: "0.5x10 0.75x50"}
+      - {series: 'latchkey_namespace_memory_ratio{job="latchkey", instance="a", namespace="kube", config_namespace="tame"}', values: "0.5x60"}
     alert_rule_test:
       - alertname: LatchkeyNamespaceMemory
         eval_time: 10m
@@ -286,7 +286,7 @@ tests:
       - alertname: LatchkeyNamespaceMemory
         eval_time: 30m
         exp_alerts:
-          - exp_labels: {severity: warning, job: latchkey, namespace: wild}
+          - exp_labels: {severity: warning, job: latchkey, namespace: kube, config_namespace: wild}
             exp_annotations:
               summary: namespace wild takes 75% of the memory that one may take
               description: At 100 percent, writes that add data to it are refused. "/readyz?verbose" says what to do.

@@ -75,8 +75,8 @@ class NamespaceRoomTest {
         put(13);
         assertThat(attention()).contains("'wild' uses 7", "at 100 percent", "latchkey namespace wild --bytes N");
         assertThat(server.get("/metrics").body())
-                .contains("latchkey_namespace_bytes{namespace=\"wild\"} 700000")
-                .contains("latchkey_namespace_memory_ratio{namespace=\"wild\"} 0.7");
+                .contains("latchkey_namespace_bytes{config_namespace=\"wild\",namespace=\"wild\"} 700000")
+                .contains("latchkey_namespace_memory_ratio{config_namespace=\"wild\",namespace=\"wild\"} 0.7");
         int keys = fill(14);
         assertThat(keys).isEqualTo(19);
         HttpResponse<String> refused = put(keys);

@@ -452,8 +452,8 @@ class ReviewTest extends WithUsers {
                     .isInstanceOf(KeeperException.QuotaExceededException.class);
         }
         assertThat(get("/metrics", admin).body())
-                .contains("latchkey_namespace_nodes{namespace=\"small\"} 3")
-                .contains("latchkey_namespace_bytes{namespace=\"small\"} 10");
+                .contains("latchkey_namespace_nodes{config_namespace=\"small\",namespace=\"small\"} 3")
+                .contains("latchkey_namespace_bytes{config_namespace=\"small\",namespace=\"small\"} 10");
         done(put(API + "small/settings", new JsonObject(), admin));
         done(server.put(API + "small/keys/d", "1", "Authorization", admin));
     }

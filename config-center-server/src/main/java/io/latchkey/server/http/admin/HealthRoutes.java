@@ -222,16 +222,21 @@ public final class HealthRoutes {
                 .limit(NAMESPACES_MAX)
                 .forEach(entry -> uses.put(entry.getKey(), entry.getValue()));
         text.head(NODES, "Keys and folders of a namespace.", "gauge");
-        uses.forEach((name, use) -> text.sample(NODES, Map.of("namespace", name), use.nodes() - 1));
+        uses.forEach((name, use) -> text.sample(NODES, namespaceLabels(name), use.nodes() - 1));
         text.head(BYTES, "Bytes of the values of a namespace.", "gauge");
-        uses.forEach((name, use) -> text.sample(BYTES, Map.of("namespace", name), use.bytes()));
+        uses.forEach((name, use) -> text.sample(BYTES, namespaceLabels(name), use.bytes()));
         text.head(
                 MEMORY,
                 "Fraction of its limit that a namespace uses, including history, drafts and gray releases.",
                 "gauge");
         for (String name : uses.keySet()) {
-            text.sample(MEMORY, Map.of("namespace", name), room.used(tree, name));
+            text.sample(MEMORY, namespaceLabels(name), room.used(tree, name));
         }
+    }
+
+    /** Prometheus on Kubernetes overwrites {@code namespace} with the pod's, so the name is exported under two labels. */
+    private static Map<String, String> namespaceLabels(String name) {
+        return new TreeMap<>(Map.of("config_namespace", name, "namespace", name));
     }
 
     /** Made when somebody first asks, as it takes its time. By one thread at a time: those of a loop take turns. */
