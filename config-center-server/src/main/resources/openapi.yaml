@@ -93,6 +93,7 @@ paths:
                 required: [name, drafts, gray]
                 properties:
                   name: {type: string}
+                  replacesEarlier: {type: boolean, description: Whether it discards the retained settings of an earlier namespace with this name}
                   drafts: {type: integer, description: How many drafts it has}
                   gray: {type: integer, description: How many gray releases it has}
         "204":
@@ -520,6 +521,12 @@ paths:
                 author: {type: string, maxLength: 200}
                 comment: {type: string, maxLength: 2000}
                 force: {type: boolean, default: false, description: Also keys that were changed again since}
+                split: &split
+                  type: boolean
+                  default: false
+                  description: >-
+                    Publish only the keys that fit into one release instead of failing, and skip keys that already have the target
+                    value. Repeat the request while the response has `more`.
                 override: *override
       responses: *released
   /api/v1/namespaces/{namespace}/gray:
@@ -684,8 +691,54 @@ paths:
                   additionalProperties: {type: integer, minimum: 0}
                   description: >-
                     Restores these keys alone, and nothing if one of them is not live any more in the version given here, 0 for none
+                split: *split
                 override: *override
       responses: *released
+  /api/v1/namespaces/{namespace}/preflight:
+    post:
+      tags: [releases]
+      operationId: preflight
+      summary: Simulate a bulk operation and its undo, without changing anything
+      description: >-
+        Fails with the error that one of the releases would get, for example for an exceeded quota. Specify exactly one of
+        `releases`, `undo` and `at`.
+      parameters:
+        - $ref: "#/components/parameters/Namespace"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              properties:
+                author: {type: string, maxLength: 200}
+                comment: {type: string, maxLength: 2000}
+                releases:
+                  type: array
+                  description: For each release, the length of each new value in bytes, or null to delete the key
+                  items:
+                    type: object
+                    additionalProperties: {type: [integer, "null"], minimum: 0}
+                undo: {type: array, items: {type: integer}, description: "The releases to undo, in order"}
+                force: {type: boolean, default: false, description: Also undo keys that have changed since}
+                at: {type: string, description: "The release, zxid or time to restore"}
+                reservedBytes: {type: integer, format: int64, minimum: 0, description: Memory that the operation uses in other namespaces first}
+      responses:
+        "200":
+          description: The operation would succeed
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [releases, changed, memoryBytes, irreversible, warnings]
+                properties:
+                  releases: {type: integer, description: The number of releases that it would publish}
+                  changed: {type: integer, description: The number of keys that it would change}
+                  memoryBytes: {type: integer, format: int64, description: The growth of the data in memory}
+                  irreversible: {type: array, items: {type: string}, description: What an undo would not restore}
+                  warnings: {type: array, items: {type: string}, description: Limits that would have to be raised for an undo}
+        default: {$ref: "#/components/responses/Problem"}
   /api/v1/namespaces/{namespace}/drafts:
     get:
       tags: [releases]
@@ -2978,6 +3031,7 @@ components:
               type: array
               description: The first 20 of them
               items: {$ref: "#/components/schemas/ReleasedKey"}
+            more: {type: boolean, description: "With `split`: repeat the request to publish the remaining keys"}
             warnings: {$ref: "#/components/schemas/Findings"}
     ReleasedValue:
       type: object
@@ -3037,6 +3091,8 @@ components:
         readOnly: {type: boolean, description: The disk is nearly full and the server takes no writes of its clients}
         diskHangs: {type: boolean, description: "A write to the journal does not end, so this server acknowledges no changes"}
         pending: {type: integer, description: Writes under way}
+        featureLevel: {type: integer, description: The lowest feature level of all members}
+        supportedFeatureLevel: {type: integer, description: The feature level that this server supports}
         membersVersion: {type: integer, description: "Of the list of members, for If-Match"}
         room:
           type: object

@@ -161,6 +161,7 @@ async function releases() {
   await done(client.POST("/api/v1/namespaces/{namespace}/gray/{number}/promote", { params: one, body: { comment: "it went well" } }));
   await refused(404, client.DELETE("/api/v1/namespaces/{namespace}/gray/{number}", { params: one }));
   await done(client.POST("/api/v1/namespaces/{namespace}/releases/{release}/undo", { params: { path: { namespace: "shop", release: 2 } }, body: {} }));
+  await done(client.POST("/api/v1/namespaces/{namespace}/preflight", { params: of, body: { at: "2" } }));
   await done(client.POST("/api/v1/namespaces/{namespace}/restore", { params: of, body: { at: "2" } }));
 }
 

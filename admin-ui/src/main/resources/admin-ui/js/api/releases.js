@@ -27,6 +27,15 @@ export const release = (ns, number) => call('GET', `${releasesOf(ns)}/${number}`
  * @param {AbortSignal} [signal]
  */
 export const publishAll = (ns, wish, signal) => call('POST', releasesOf(ns), { ...json(wish), signal });
+/**
+ * Fails if one of the releases would exceed a limit. Changes nothing.
+ * @param {string} ns
+ * @param {{key: string, after: Content|null}[][]} parts the changes of each release
+ */
+export const preflight = (ns, parts) =>
+  call('POST', `${inNamespace(ns)}/preflight`, json({
+    releases: parts.map(part => Object.fromEntries(part.map(({ key, after }) => [key, after && toBytes(after).length]))),
+  }));
 export const undoRelease = (ns, number, wish) => call('POST', `${releasesOf(ns)}/${number}/undo`, json(wish));
 
 /** @param {string} ns @param {{at: string, versions: Record<string, number>, author: string, comment: string}} wish `versions`: of the keys that go back, as the reader has seen them live */

@@ -20,7 +20,9 @@ const publish = (ns, signed, steps) =>
 export function useSteps(send = publish) {
   const done = useRef(/** @type {WeakSet<Step>} */ (new WeakSet()));
   return async (/** @type {string} */ ns, /** @type {{author: string, comment: string}} */ signed, /** @type {Step[]} */ steps) => {
-    for (const part of releasesOf(steps.filter(step => !done.current.has(step)))) {
+    const parts = releasesOf(steps.filter(step => !done.current.has(step)));
+    if (parts.length > 1 && send === publish) await api.preflight(ns, parts);
+    for (const part of parts) {
       await send(ns, signed, part);
       for (const step of part) done.current.add(step);
     }

@@ -13,12 +13,15 @@ import io.latchkey.server.config.ReleaseRule;
 import io.latchkey.server.config.Releases;
 import io.latchkey.server.config.RevisionRule;
 import io.latchkey.server.config.SettingsRule;
+import io.latchkey.server.config.UndoRetention;
 import io.latchkey.server.http.request.AdminKey;
 import io.latchkey.server.http.request.HttpConfig;
 import io.latchkey.server.lock.LeaseService;
 import io.latchkey.server.loop.MemoryBudget;
 import io.latchkey.server.ops.DataRoom;
 import io.latchkey.server.ops.EnsembleMembers;
+import io.latchkey.server.ops.Feature;
+import io.latchkey.server.ops.FeatureLevels;
 import io.latchkey.server.peer.PeerAddress;
 import io.latchkey.server.peer.PeerConfig;
 import io.latchkey.server.settings.ResolvedSettings;
@@ -138,14 +141,17 @@ final class NodeParts {
     }
 
     /** The rules that the leader applies to each write. */
-    List<WriteRule> writeRules(DataRoom room) {
+    List<WriteRule> writeRules(DataRoom room, FeatureLevels features) {
         EnsembleMembers members = membership();
+        UndoRetention undoRetention = UndoRetention.whileMemoryIsFree(
+                tree -> features.supports(Feature.UNDO_RETENTION, members.of(tree)),
+                tree -> room.bytesMax(members.of(tree)));
         return List.of(
                 new ClientRights(),
                 new QuotaRule(settings.get(Settings.CLIENT_ENFORCE_QUOTA)),
                 new SettingsRule(tree -> room.bytesMax(members.of(tree))),
                 new UncheckedValueRule(),
-                new RevisionRule(HistoryLimits.DEFAULT),
+                new RevisionRule(HistoryLimits.DEFAULT, undoRetention),
                 new ReleaseRule(Releases.KEPT),
                 new AuditRule(AuditTrail.KEPT, settings.get(Settings.HTTP_AUDIT_KEEP)));
     }

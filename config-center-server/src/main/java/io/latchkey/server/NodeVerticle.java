@@ -8,6 +8,7 @@ import io.latchkey.server.access.OverdueSignIns;
 import io.latchkey.server.access.PasswordChecker;
 import io.latchkey.server.access.PortTls;
 import io.latchkey.server.config.OldHistory;
+import io.latchkey.server.config.WriteSimulator;
 import io.latchkey.server.follow.DeliveryExchange;
 import io.latchkey.server.follow.DeliveryTable;
 import io.latchkey.server.http.HealthPort;
@@ -28,7 +29,8 @@ import io.latchkey.server.ops.ClusterView;
 import io.latchkey.server.ops.DataRoom;
 import io.latchkey.server.ops.Editors;
 import io.latchkey.server.ops.EventExchange;
-import io.latchkey.server.ops.MemberLimitsFile;
+import io.latchkey.server.ops.FeatureLevels;
+import io.latchkey.server.ops.MemberValuesFile;
 import io.latchkey.server.ops.PresenceExchange;
 import io.latchkey.server.ops.PresenceExchange.Kind;
 import io.latchkey.server.ops.Presences;
@@ -59,6 +61,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -80,6 +83,7 @@ public final class NodeVerticle extends VerticleBase {
     private final NodeRun run;
     private final NodeParts parts;
     private final DataRoom room;
+    private final FeatureLevels features;
     private final Consumer<Throwable> onFatal;
     /** Closes those of storage, peers and engine that are open. */
     private AutoCloseable close = () -> {};
@@ -117,6 +121,7 @@ public final class NodeVerticle extends VerticleBase {
         this.run = run;
         this.parts = new NodeParts(config);
         this.room = new DataRoom(parts.memory);
+        this.features = new FeatureLevels(config.id());
         this.onFatal = onFatal;
     }
 
@@ -168,8 +173,9 @@ public final class NodeVerticle extends VerticleBase {
             storage.setAside(why);
         }
         if (config.peers() != null && Files.isDirectory(config.dataDir())) {
-            MemberLimitsFile.attach(
-                    config.dataDir(), room, save -> vertx.executeBlocking(Executors.callable(save), false));
+            Executor writer = save -> vertx.executeBlocking(Executors.callable(save), false);
+            MemberValuesFile.attach(config.dataDir().resolve("member-limits"), room.reported(), writer);
+            MemberValuesFile.attach(config.dataDir().resolve("member-features"), features.reported(), writer);
         }
         return storage;
     }
@@ -222,7 +228,7 @@ public final class NodeVerticle extends VerticleBase {
                         .with(run.past())
                         .with(disk)
                         .withDataBytesMax(room::bytesMax),
-                parts.writeRules(room),
+                parts.writeRules(room, features),
                 onFatal);
         close = made;
         engine = made;
@@ -239,7 +245,7 @@ public final class NodeVerticle extends VerticleBase {
     }
 
     private ClusterStatus statuses(ZabServer engine) {
-        ClusterStatus made = statuses == null ? new ClusterStatus(engine::status, room) : statuses;
+        ClusterStatus made = statuses == null ? new ClusterStatus(engine::status, room, features) : statuses;
         statuses = made;
         return made;
     }
@@ -317,6 +323,7 @@ public final class NodeVerticle extends VerticleBase {
                 server::report,
                 watch,
                 deliveries,
+                new WriteSimulator(() -> parts.writeRules(room, features), cluster::dataBytesMax),
                 parts.leases(),
                 passwords(),
                 parts.provider(),

@@ -86,6 +86,41 @@ class UsersAndUpgradesTest {
         }
     }
 
+    /** An older server would publish a draft with one approval where two are required. */
+    @Test
+    void reviews_are_rejected_while_a_member_is_rolled_back() throws Exception {
+        try (Nodes nodes = Nodes.three()) {
+            for (int id : List.of(1, 2, 3)) {
+                nodes.start(id, data(id), Map.of(Settings.HTTP_ADMIN_KEY, KEY));
+            }
+            Nodes.until("a key exists", () -> nodes.http(1, "PUT", VALUE).statusCode() / 100 == 2);
+            Nodes.until("a user exists", () -> makeUser(nodes, 1).statusCode() == 200);
+            nodes.stop(3);
+            earlier.put(3, ServerWithoutUsers.start(nodes.config(3, data(3), Map.of())));
+            Nodes.until(
+                    "the level has dropped",
+                    () -> answer(nodes, 1, "cluster", basic("ann")).body().contains("\"featureLevel\":0"));
+            assertThat(asAnn(nodes, "PUT", "settings", "{\"review\": true}").body())
+                    .contains("feature level 2", "server 3");
+            assertThat(asAnn(nodes, "POST", "approvals", "{}").body()).contains("feature level 2");
+
+            earlier.remove(3).close();
+            nodes.start(3, data(3), Map.of());
+            Nodes.until(
+                    "reviews can be enabled",
+                    () -> asAnn(nodes, "PUT", "settings", "{\"review\": true}").statusCode() == 200);
+        }
+    }
+
+    private static HttpResponse<String> asAnn(Nodes nodes, String method, String path, String body) {
+        return Nodes.send(
+                1,
+                nodes.request(1, "/api/v1/namespaces/orders/" + path)
+                        .headers("Authorization", basic("ann"), "Content-Type", "application/json")
+                        .method(method, BodyPublishers.ofString(body)),
+                BodyHandlers.ofString());
+    }
+
     /**
      * The file is a backup that an earlier release has made, of {@code ann}, who is an administrator, {@code ben}, who
      * may take the locks {@code orders/}, and two tokens, one of them revoked. Who has not signed in may do nothing.

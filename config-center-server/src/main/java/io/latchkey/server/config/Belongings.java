@@ -95,7 +95,20 @@ public sealed interface Belongings extends ConfigWrite {
     record Remove(String namespace) implements Belongings {
         @Override
         public Plan plan(ConfigTree center) {
-            return new DeleteNamespace(namespace).plan(center).and(putAside(center));
+            DeleteNamespace deletion = new DeleteNamespace(namespace);
+            Plan plan = deletion.plan(center);
+            return deletion.isFinal(plan) ? plan.and(putAside(center)) : plan;
+        }
+
+        @Override
+        public boolean isLong() {
+            return true;
+        }
+
+        /** Whether this discards the settings, drafts or gray releases of an earlier namespace with the same name. */
+        public boolean replacesEarlier(DataTree tree) {
+            ZNode earlier = tree.node(aside(namespace));
+            return earlier != null && earlier.childCount() > 0;
         }
 
         /** @throws ConfigRefusal if there is no such namespace, or if it has too much */

@@ -89,18 +89,35 @@ public interface ConfigWrite {
         }
     }
 
-    /** Removes a namespace that has no keys, and the folders that are left in it. */
+    /**
+     * Deletes a namespace that has no keys, including its empty folders. If there are more folders than fit into one
+     * transaction, it deletes only some of them; repeat it until the namespace is gone.
+     */
     record DeleteNamespace(String name) implements ConfigWrite {
-        private static final int FOLDERS_MAX = 1_000;
+        private static final int BATCH_PATH_BYTES = 200_000;
+
+        @Override
+        public boolean isLong() {
+            return true;
+        }
 
         @Override
         public Plan plan(ConfigTree center) {
             center.requireNamespace(name);
             Deque<String> paths = new ArrayDeque<>();
             collect(center.tree().node(ConfigKey.namespacePath(name)), ConfigKey.namespacePath(name), paths);
-            List<Request> ops = new ArrayList<>(paths.size());
-            paths.forEach(path -> ops.add(new Request.Delete(path, Request.ANY_VERSION)));
+            List<Request> ops = new ArrayList<>();
+            for (int bytes = 0; bytes < BATCH_PATH_BYTES && !paths.isEmpty(); ) {
+                String path = paths.removeFirst();
+                bytes += path.length() + ReleaseWrite.BYTES_OF_KEY / 10;
+                ops.add(new Request.Delete(path, Request.ANY_VERSION));
+            }
             return new Plan(ops);
+        }
+
+        /** Whether this plan is the last one, which deletes the namespace itself. */
+        boolean isFinal(Plan plan) {
+            return plan.requests().contains(new Request.Delete(ConfigKey.namespacePath(name), Request.ANY_VERSION));
         }
 
         /** Collects paths so that children come before their parents. */
@@ -109,23 +126,18 @@ public interface ConfigWrite {
                 return;
             }
             paths.addFirst(path);
-            if (paths.size() > FOLDERS_MAX) {
-                throw notEmpty("more than " + FOLDERS_MAX + " nodes");
-            }
             for (String child : node.childNames()) {
                 String below = path + "/" + child;
                 ZNode childNode = node.child(child);
                 if (childNode != null && childNode.data() != null) {
                     ConfigKey key = ConfigKey.at(below);
-                    throw notEmpty("the key '" + (key == null ? child : key.key()) + "'");
+                    throw new ConfigRefusal(
+                            Why.NAMESPACE_NOT_EMPTY,
+                            "namespace '" + name + "' still has the key '" + (key == null ? child : key.key())
+                                    + "': delete its keys first");
                 }
                 collect(childNode, below, paths);
             }
-        }
-
-        private ConfigRefusal notEmpty(String what) {
-            return new ConfigRefusal(
-                    Why.NAMESPACE_NOT_EMPTY, "namespace '" + name + "' still has " + what + ": delete its keys first");
         }
     }
 

@@ -105,8 +105,8 @@ final class HistoryEdit {
         }
     }
 
-    /** Adds an entry for a deleted key. If there are too many, removes the oldest, and the history of its key. */
-    void recordDeletion() {
+    /** Adds an entry for a deleted key. Above the limit, evicts the oldest entry and the history of its key. */
+    void recordDeletion(UndoRetention retention) {
         String line = deletedPath(key.namespace());
         ensure(DELETED);
         ensure(line);
@@ -114,9 +114,17 @@ final class HistoryEdit {
         long place = node == null ? 0 : node.createCount();
         byte[] entry = (nextVersion + " " + HistoryName.of(key.key())).getBytes(StandardCharsets.UTF_8);
         create(line + "/" + place, entry, ConfigTree.WORLD_READS);
-        if (node != null && node.childCount() >= limits.deletedKeys()) {
+        if (node != null && node.childCount() >= limits.deletedKeys() && !isNeededForUndo(node, retention)) {
             forgetFirst(line, node);
         }
+    }
+
+    /** Whether the oldest entry belongs to a release that can still be undone. */
+    private boolean isNeededForUndo(ZNode entries, UndoRetention retention) {
+        ZNode oldest = entries.child(Long.toString(entries.createCount() - entries.childCount()));
+        return oldest != null
+                && oldest.czxid() >= Releases.of(before, key.namespace()).oldestZxid()
+                && retention.allowsMore(before, key.namespace());
     }
 
     static String deletedPath(String namespace) {

@@ -30,6 +30,12 @@ public sealed interface ReleaseWrite extends ConfigWrite {
         return true;
     }
 
+    /** The share of one edit in {@link #BYTES_MAX}. */
+    static long bytes(Edit edit, int noteBytes) {
+        byte[] value = edit.value();
+        return BYTES_OF_KEY + 2L * noteBytes + 6L * edit.key().key().length() + (value == null ? 0 : 2L * value.length);
+    }
+
     /** @param noteBytes of author and comment, which each revision has */
     static List<Request> requests(ConfigTree center, List<Edit> edits, int noteBytes) {
         List<Conflict> conflicts = new ArrayList<>(0);
@@ -40,9 +46,7 @@ public sealed interface ReleaseWrite extends ConfigWrite {
                 int version = present == null ? 0 : present.newest().version();
                 conflicts.add(new Conflict(edit.key().key(), version));
             }
-            byte[] value = edit.value();
-            bytes += BYTES_OF_KEY + 2L * noteBytes + 6L * edit.key().key().length();
-            bytes += value == null ? 0 : 2L * value.length;
+            bytes += bytes(edit, noteBytes);
         }
         if (!conflicts.isEmpty()) {
             throw ConfigRefusal.changedSince(conflicts, LOOK_AGAIN);
@@ -97,10 +101,17 @@ public sealed interface ReleaseWrite extends ConfigWrite {
      * @param force also keys that were changed again since
      * @param allowed throws unless the key may be changed
      */
-    record Undo(String namespace, int release, boolean force, int noteBytes, Consumer<ConfigKey> allowed)
+    record Undo(
+            String namespace,
+            int release,
+            boolean force,
+            int noteBytes,
+            Consumer<ConfigKey> allowed,
+            ReleaseSplitter splitter)
             implements ReleaseWrite {
         @Override
         public Plan plan(ConfigTree center) {
+            splitter.reset();
             Release undone = Past.find(Releases.of(center.tree(), namespace), namespace, release);
             if (undone.unnamed() > 0) {
                 throw new ConfigRefusal(
@@ -115,12 +126,13 @@ public sealed interface ReleaseWrite extends ConfigWrite {
                 ConfigKey key = new ConfigKey(namespace, item.key());
                 allowed.accept(key);
                 int version = center.version(key);
-                if (version != item.version() && !force) {
+                Edit edit = edit(center, key, before(center, key, item));
+                boolean alreadyUndone = edit == null && splitter.isEnabled();
+                if (version != item.version() && !force && !alreadyUndone) {
                     conflicts.add(new Conflict(item.key(), center.has(key) ? version : 0));
                 }
-                Edit edit = edit(center, key, before(center, key, item));
                 if (edit != null) {
-                    edits.add(edit);
+                    splitter.offer(edits, edit, noteBytes);
                 }
             }
             if (!conflicts.isEmpty()) {
@@ -150,7 +162,12 @@ public sealed interface ReleaseWrite extends ConfigWrite {
      * @param allowed throws unless the key may be changed
      */
     record GoBack(
-            String namespace, Moment moment, Map<String, Integer> seen, int noteBytes, Consumer<ConfigKey> allowed)
+            String namespace,
+            Moment moment,
+            Map<String, Integer> seen,
+            int noteBytes,
+            Consumer<ConfigKey> allowed,
+            ReleaseSplitter splitter)
             implements ReleaseWrite {
         public GoBack {
             seen = Map.copyOf(seen);
@@ -158,6 +175,7 @@ public sealed interface ReleaseWrite extends ConfigWrite {
 
         @Override
         public Plan plan(ConfigTree center) {
+            splitter.reset();
             Past past = Past.of(center, namespace, moment);
             Set<String> keys = new TreeSet<>(seen.keySet());
             if (seen.isEmpty()) {
@@ -172,7 +190,7 @@ public sealed interface ReleaseWrite extends ConfigWrite {
                 Edit edit = edit(center, key, then == null ? null : then.value());
                 if (edit != null) {
                     allowed.accept(key);
-                    edits.add(edit);
+                    splitter.offer(edits, edit, noteBytes);
                 }
                 int live = center.liveVersion(key);
                 if (seen.getOrDefault(name, live) != live) {
@@ -184,7 +202,8 @@ public sealed interface ReleaseWrite extends ConfigWrite {
             }
             // of all keys, none may have been changed since this tree, also none that the plan leaves as it is
             int latest = seen.isEmpty() ? Releases.newest(center.tree(), namespace) : ReleaseMark.ANY;
-            int restores = moment instanceof Moment.AtRelease at && seen.isEmpty() ? at.number() : 0;
+            int restores =
+                    moment instanceof Moment.AtRelease at && seen.isEmpty() && splitter.isComplete() ? at.number() : 0;
             ReleaseMark mark = new ReleaseMark(Release.Kind.ROLLBACK, restores, latest, false);
             return new Plan(requests(center, edits, noteBytes), mark);
         }

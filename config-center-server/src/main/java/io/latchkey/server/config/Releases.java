@@ -53,6 +53,12 @@ public final class Releases {
         return release == null || release.data() == null ? null : Release.decode(release.data());
     }
 
+    /** The zxid of the oldest retained release, or {@link Long#MAX_VALUE} if there is none. */
+    long oldestZxid() {
+        ZNode oldest = node(oldest());
+        return oldest == null ? Long.MAX_VALUE : oldest.czxid();
+    }
+
     private @Nullable ZNode node(int number) {
         return node == null ? null : node.child(Integer.toString(number));
     }

@@ -17,7 +17,11 @@ import org.jspecify.annotations.Nullable;
  * the HTTP API, a plain ZooKeeper client, or the end of a session, which deletes its ephemeral nodes. A node without
  * data is a folder, not a key: making or deleting it leaves no revision.
  */
-public record RevisionRule(HistoryLimits limits) implements WriteRule {
+public record RevisionRule(HistoryLimits limits, UndoRetention undoRetention) implements WriteRule {
+    public RevisionRule(HistoryLimits limits) {
+        this(limits, UndoRetention.NEVER);
+    }
+
     @Override
     public List<Txn> also(DataTree before, Txn op, Context context) {
         if (op instanceof Txn.Create create) {
@@ -62,7 +66,7 @@ public record RevisionRule(HistoryLimits limits) implements WriteRule {
                 value,
                 acl);
         if (value == null) {
-            edit.recordDeletion();
+            edit.recordDeletion(undoRetention);
         }
         return edit.txns();
     }

@@ -22,6 +22,7 @@ import io.latchkey.server.http.config.DraftRoutes;
 import io.latchkey.server.http.config.EventRoutes;
 import io.latchkey.server.http.config.GrayRoutes;
 import io.latchkey.server.http.config.PastRoutes;
+import io.latchkey.server.http.config.PreflightRoutes;
 import io.latchkey.server.http.config.ReleaseRoutes;
 import io.latchkey.server.http.config.SearchRoutes;
 import io.latchkey.server.http.config.SettingsRoutes;
@@ -112,6 +113,7 @@ final class ApiRouter {
         endpoints.addAll(new DeliveryRoutes(loop).endpoints());
         endpoints.addAll(new GrayRoutes(loop).endpoints());
         endpoints.addAll(new ReleaseRoutes(loop).endpoints());
+        endpoints.addAll(new PreflightRoutes(loop).endpoints());
         endpoints.addAll(new PastRoutes(loop).endpoints());
         endpoints.addAll(new DraftRoutes(loop).endpoints());
         endpoints.addAll(new SettingsRoutes(loop).endpoints());

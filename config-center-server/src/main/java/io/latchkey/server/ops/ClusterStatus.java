@@ -23,23 +23,28 @@ public final class ClusterStatus implements PeerStatus {
     private final LongSupplier wallMs;
     private final Clocks clocks = new Clocks();
     private final DataRoom room;
+    private final FeatureLevels features;
     private final Map<Integer, ServerStatus> heard = new ConcurrentHashMap<>();
 
     /** @param status of this server */
     public ClusterStatus(Supplier<EngineStatus> status) {
-        this(status, new DataRoom(MemoryBudget.ofProcess()));
+        this(
+                status,
+                new DataRoom(MemoryBudget.ofProcess()),
+                new FeatureLevels(status.get().state().serverId()));
     }
 
     /**
      * @param status of this server
      * @param room is told what the others have
      */
-    public ClusterStatus(Supplier<EngineStatus> status, DataRoom room) {
-        this(status, room, WallClock::nowMs);
+    public ClusterStatus(Supplier<EngineStatus> status, DataRoom room, FeatureLevels features) {
+        this(status, room, features, WallClock::nowMs);
     }
 
     /** @param wallMs time of day, in ms since 1970 */
-    ClusterStatus(Supplier<EngineStatus> status, DataRoom room, LongSupplier wallMs) {
+    ClusterStatus(Supplier<EngineStatus> status, DataRoom room, FeatureLevels features, LongSupplier wallMs) {
+        this.features = features;
         this.status = status;
         this.room = room;
         this.wallMs = wallMs;
@@ -52,7 +57,11 @@ public final class ClusterStatus implements PeerStatus {
 
     @Override
     public byte[] own() {
-        return ServerStatus.of(status.get(), wallMs.getAsLong(), room.budget().data(), room.known())
+        return ServerStatus.of(
+                        status.get(),
+                        wallMs.getAsLong(),
+                        room.budget().data(),
+                        room.reported().all())
                 .encode();
     }
 
@@ -61,6 +70,7 @@ public final class ClusterStatus implements PeerStatus {
         ServerStatus decoded = ServerStatus.decode(status);
         if (decoded != null) {
             heard.put(peer, decoded);
+            features.reported().put(peer, decoded.featureLevel());
             room.heard(peer, decoded.dataBytesMax());
             Map<Integer, Long> reported = new TreeMap<>(decoded.memberLimits());
             if (!reported.isEmpty()) {
@@ -98,6 +108,10 @@ public final class ClusterStatus implements PeerStatus {
     public Lag lag(EngineStatus own) {
         Map<Integer, Lag> lags = lags(own);
         return lags == null ? Lag.NONE : lags.getOrDefault(own.state().serverId(), Lag.NONE);
+    }
+
+    public FeatureLevels features() {
+        return features;
     }
 
     public DataRoom room() {

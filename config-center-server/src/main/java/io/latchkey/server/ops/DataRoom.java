@@ -5,9 +5,6 @@ import io.latchkey.server.loop.MemoryLedger;
 import io.latchkey.zab.core.QuorumConfig;
 import io.latchkey.zab.tree.DataTree;
 import java.util.Map;
-import java.util.Objects;
-import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,9 +19,7 @@ public final class DataRoom {
     private final MemoryLedger ledger;
 
     /** The last known data limit of each other server. */
-    private final Map<Integer, Long> others = new ConcurrentHashMap<>();
-
-    private volatile Runnable onChange = () -> {};
+    private final MemberValues others = new MemberValues();
 
     /** @param budget the budget of this server */
     public DataRoom(MemoryBudget budget) {
@@ -43,40 +38,36 @@ public final class DataRoom {
 
     /** Records the limit that a server reports for itself; 0 if its release does not report one. */
     void heard(int server, long bytes) {
-        if (bytes > 0 && !Objects.equals(others.put(server, bytes), bytes)) {
-            onChange.run();
+        if (bytes > 0) {
+            others.put(server, bytes);
         }
     }
 
     /** Records limits from a secondary source. They apply only to servers whose limit is not known yet. */
     void recall(Map<Integer, Long> limits) {
         limits.forEach((server, bytes) -> {
-            if (bytes > 0 && others.putIfAbsent(server, bytes) == null) {
-                onChange.run();
+            if (bytes > 0) {
+                others.putIfAbsent(server, bytes);
             }
         });
     }
 
-    /** The last known limits of the other servers, by server ID. */
-    Map<Integer, Long> known() {
-        return new TreeMap<>(others);
-    }
-
-    void onChange(Runnable listener) {
-        onChange = listener;
+    /** The last known limits of the other servers. */
+    public MemberValues reported() {
+        return others;
     }
 
     /** The data limit in bytes: the lowest limit of this server and the given members. */
     public long bytesMax(QuorumConfig members) {
         Integer smallest = smallest(members);
-        return smallest == null ? budget.data() : others.getOrDefault(smallest, budget.data());
+        return smallest == null ? budget.data() : others.get(smallest, budget.data());
     }
 
     /** The member with the lowest limit, or null if no member has a lower limit than this server. */
     private @Nullable Integer smallest(QuorumConfig members) {
         Integer smallest = null;
         long least = budget.data();
-        for (Map.Entry<Integer, Long> other : others.entrySet()) {
+        for (Map.Entry<Integer, Long> other : others.all().entrySet()) {
             if (other.getValue() < least && members.member(other.getKey()) != null) {
                 least = other.getValue();
                 smallest = other.getKey();

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param serving whether it serves clients
  * @param lastZxid the last one in its history
- * @param knowsUsers whether its release checks who sends a request, once there are users
+ * @param featureLevel the highest {@link Feature} level that its release supports
  * @param readOnly whether its disk is nearly full, so that it takes no writes from its clients
  * @param clockMs its time of day, in ms since 1970; 0 from a release that does not tell it
  * @param diskHangs whether a write to its journal does not end
@@ -31,7 +31,7 @@ public record ServerStatus(
         long epoch,
         long lastZxid,
         long committedZxid,
-        boolean knowsUsers,
+        int featureLevel,
         boolean readOnly,
         long clockMs,
         boolean diskHangs,
@@ -48,7 +48,7 @@ public record ServerStatus(
                 status.state().epoch(),
                 status.lastZxid(),
                 status.committedZxid(),
-                true,
+                Feature.SUPPORTED_LEVEL,
                 status.disk().low(),
                 clockMs,
                 status.disk().hangs(),
@@ -64,7 +64,8 @@ public record ServerStatus(
                 .put("epoch", epoch)
                 .put("lastZxid", lastZxid)
                 .put("committedZxid", committedZxid)
-                .put("users", knowsUsers)
+                .put("featureLevel", featureLevel)
+                .put("users", featureLevel >= Feature.USERS.level) // read by releases without feature levels
                 .put("readOnly", readOnly)
                 .put("clockMs", clockMs)
                 .put("diskHangs", diskHangs)
@@ -103,6 +104,14 @@ public record ServerStatus(
         return limits;
     }
 
+    /** Releases before level 3 do not report a level, but can be told apart by the fields of their status. */
+    private static int inferredLevel(JsonObject json) {
+        if (!json.getBoolean("users", false)) {
+            return 0;
+        }
+        return json.containsKey("dataBytesMax") ? Feature.REVIEWS.level : Feature.USERS.level;
+    }
+
     /** Null if these bytes are no status. */
     static @Nullable ServerStatus decode(byte[] bytes) {
         try {
@@ -113,7 +122,7 @@ public record ServerStatus(
                     json.getLong("epoch", 0L),
                     json.getLong("lastZxid", 0L),
                     json.getLong("committedZxid", 0L),
-                    json.getBoolean("users", false),
+                    json.getInteger("featureLevel", inferredLevel(json)),
                     json.getBoolean("readOnly", false),
                     json.getLong("clockMs", 0L),
                     json.getBoolean("diskHangs", false),

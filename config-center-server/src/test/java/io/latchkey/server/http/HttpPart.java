@@ -1,6 +1,7 @@
 package io.latchkey.server.http;
 
 import io.latchkey.server.access.PasswordChecker;
+import io.latchkey.server.config.WriteSimulator;
 import io.latchkey.server.follow.DeliveryTable;
 import io.latchkey.server.http.request.HttpConfig;
 import io.latchkey.server.http.request.HttpDependencies;
@@ -16,6 +17,7 @@ import io.latchkey.server.ops.ClusterView;
 import io.latchkey.server.ops.DataRoom;
 import io.latchkey.server.ops.Editors;
 import io.latchkey.server.ops.EnsembleMembers;
+import io.latchkey.server.ops.FeatureLevels;
 import io.latchkey.server.ops.Presences;
 import io.latchkey.server.ops.ServerReport;
 import io.latchkey.server.view.LoopView;
@@ -53,7 +55,7 @@ final class HttpPart extends HttpTalk {
 
     /** @param room for data, as {@link #hears} tells of it */
     HttpPart(HttpConfig config, ZabServer engine, EnsembleMembers members, DataRoom room) {
-        ClusterStatus others = new ClusterStatus(engine::status, room);
+        ClusterStatus others = new ClusterStatus(engine::status, room, new FeatureLevels(1));
         parts = new HttpDependencies(
                 engine,
                 new ClusterView(members, others, new Presences(), new Editors(System::nanoTime)),
@@ -62,6 +64,7 @@ final class HttpPart extends HttpTalk {
                 HttpPart::withoutClientPort,
                 join(LockWatch.start(vertx, engine)),
                 new DeliveryTable(System::currentTimeMillis),
+                new WriteSimulator(List::of, tree -> Long.MAX_VALUE),
                 new LeaseService(new SessionIds(1), 4_000, 40_000, WAITS_MAX),
                 new PasswordChecker(vertx, 1_000),
                 null,

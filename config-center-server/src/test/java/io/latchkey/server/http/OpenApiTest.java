@@ -303,6 +303,7 @@ class OpenApiTest {
         fits("get", at + "/values", server.get(ns + "/values?at=1"));
         fits("get", at + "/keys/{key}", server.get(ns + "/keys/a?at=1"));
         fits("post", at + "/releases/{release}/undo", server.post(ns + "/releases/1/undo", new JsonObject()));
+        fits("post", at + "/preflight", server.post(ns + "/preflight", new JsonObject().put("at", "1")));
         fits("post", at + "/restore", server.post(ns + "/restore", new JsonObject().put("at", "1")));
         fits("get", "/api/v1/search", server.get("/api/v1/search?q=RELEASED&limit=1"));
         fits("put", at + "/drafts/{key}", server.put(ns + "/drafts/b", "2"));

@@ -40,7 +40,8 @@ class DataRoomTest {
                 () -> {
                     throw new AssertionError("nobody asks for the status");
                 },
-                room);
+                room,
+                new FeatureLevels(1));
         cluster.heard(2, status(own + 1));
         assertThat(room.bytesMax(MEMBERS)).isEqualTo(own);
         cluster.heard(3, status(own / 2));
@@ -60,11 +61,11 @@ class DataRoomTest {
 
     @Test
     void the_limit_of_a_member_survives_a_restart(@TempDir Path dir) {
-        MemberLimitsFile.attach(dir, room, Runnable::run);
+        MemberValuesFile.attach(dir.resolve("member-limits"), room.reported(), Runnable::run);
         room.heard(3, 1_000);
 
         DataRoom restarted = new DataRoom(room.budget());
-        MemberLimitsFile.attach(dir, restarted, Runnable::run);
+        MemberValuesFile.attach(dir.resolve("member-limits"), restarted.reported(), Runnable::run);
         assertThat(restarted.bytesMax(MEMBERS)).isEqualTo(1_000);
         restarted.heard(3, 2_000);
         restarted.recall(Map.of(3, 1_000L));
@@ -74,7 +75,7 @@ class DataRoomTest {
     }
 
     private static byte[] status(long dataBytesMax) {
-        return new ServerStatus(Role.FOLLOWING, true, 1, 1, 1, true, false, 0, false, null, dataBytesMax, Map.of())
+        return new ServerStatus(Role.FOLLOWING, true, 1, 1, 1, 2, false, 0, false, null, dataBytesMax, Map.of())
                 .encode();
     }
 

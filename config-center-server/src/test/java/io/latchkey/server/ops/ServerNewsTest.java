@@ -27,7 +27,7 @@ class ServerNewsTest {
                 7,
                 Long.MAX_VALUE,
                 Long.MAX_VALUE - 1,
-                true,
+                3,
                 true,
                 Long.MAX_VALUE - 2,
                 false,
@@ -45,7 +45,7 @@ class ServerNewsTest {
         for (int id = 1; id <= 50; id++) {
             behind.put(id, new Lag(Long.MAX_VALUE, Long.MAX_VALUE));
         }
-        ServerStatus status = new ServerStatus(Role.LEADING, true, 7, 1, 1, true, false, 1, true, behind, 0, Map.of());
+        ServerStatus status = new ServerStatus(Role.LEADING, true, 7, 1, 1, 2, false, 1, true, behind, 0, Map.of());
         byte[] bytes = status.encode();
         assertThat(bytes).hasSizeLessThan(PeerStatus.BYTES_MAX);
         assertThat(ServerStatus.decode(bytes)).isEqualTo(status);
@@ -60,7 +60,7 @@ class ServerNewsTest {
         assertThat(cluster.lag(own)).isEqualTo(Lag.NONE);
         Lag lag = new Lag(5_000, 12);
         ServerStatus leader =
-                new ServerStatus(Role.LEADING, true, 7, 1, 1, true, false, 0, false, Map.of(1, lag), 0, Map.of());
+                new ServerStatus(Role.LEADING, true, 7, 1, 1, 2, false, 0, false, Map.of(1, lag), 0, Map.of());
         cluster.heard(2, leader.encode());
         assertThat(cluster.lag(own)).isEqualTo(lag);
         cluster.lost(2);
@@ -71,7 +71,7 @@ class ServerNewsTest {
     void a_newer_release_may_tell_more() {
         String text = "{\"role\":\"LEADING\",\"serving\":true,\"epoch\":1,\"weather\":\"fine\"}";
         assertThat(ServerStatus.decode(text.getBytes(StandardCharsets.UTF_8)))
-                .isEqualTo(new ServerStatus(Role.LEADING, true, 1, 0, 0, false, false, 0, false, null, 0, Map.of()));
+                .isEqualTo(new ServerStatus(Role.LEADING, true, 1, 0, 0, 0, false, 0, false, null, 0, Map.of()));
     }
 
     @ParameterizedTest

@@ -29,14 +29,12 @@ import io.latchkey.server.http.request.Need;
 import io.latchkey.server.http.request.Problem;
 import io.latchkey.server.http.request.Reply;
 import io.latchkey.server.http.request.Visitor;
-import io.latchkey.server.ops.ServerStatus;
+import io.latchkey.server.ops.Feature;
 import io.latchkey.zab.tree.DataTree;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -173,26 +171,10 @@ public record AccessRoutes(HttpLoop loop) {
         }
     }
 
-    /**
-     * Refuses while servers of earlier releases are in the ensemble: these would show the hashes of passwords to
-     * everybody.
-     */
+    /** Existing users must stay manageable, so only the first one depends on the feature level. */
     private void requireNewServers() {
-        if (!loop.rights(loop.latest()).isOpen()) {
-            return;
-        }
-        Map<Integer, ServerStatus> statuses = loop.cluster().status().all();
-        int self = loop.engine().status().state().serverId();
-        List<Integer> old = new ArrayList<>();
-        for (int id : loop.cluster().membership().of(loop.latest()).ids()) {
-            ServerStatus of = statuses.get(id);
-            if (id != self && (of == null || !of.knowsUsers())) {
-                old.add(id);
-            }
-        }
-        if (!old.isEmpty()) {
-            throw Problem.conflict("the first user can be made when all servers know users: start or upgrade server "
-                    + String.join(", ", old.stream().map(String::valueOf).toList()));
+        if (loop.rights(loop.latest()).isOpen()) {
+            loop.require(Feature.USERS);
         }
     }
 

@@ -19,6 +19,7 @@ import io.latchkey.server.lock.LockInspection;
 import io.latchkey.server.ops.ClusterStatus;
 import io.latchkey.server.ops.ClusterView;
 import io.latchkey.server.ops.DataRoom;
+import io.latchkey.server.ops.Feature;
 import io.latchkey.server.ops.Presences.At;
 import io.latchkey.server.ops.Presences.Present;
 import io.latchkey.server.ops.ServerEntry;
@@ -98,6 +99,10 @@ public record ClusterRoutes(HttpLoop loop) {
                 .put("nodes", tree.nodeCount())
                 .put("dataBytes", tree.dataBytes())
                 .put("room", room(tree))
+                .put(
+                        "featureLevel",
+                        cluster.status().features().level(cluster.membership().of(tree)))
+                .put("supportedFeatureLevel", Feature.SUPPORTED_LEVEL)
                 .put("membersVersion", cluster.membership().version(tree))
                 .put("servers", ServerList.of(status, cluster.membership().of(tree), cluster.status()));
         request.answer(Reply.ok(json));

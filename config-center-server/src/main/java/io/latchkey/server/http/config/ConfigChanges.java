@@ -48,7 +48,7 @@ record ConfigChanges(HttpLoop loop) {
     }
 
     /** @param answer made on the loop from what was done */
-    Future<Reply> perform(ApiRequest request, ConfigWrite write, Note note, Function<ConfigWriter.Done, Reply> answer) {
+    <T> Future<T> perform(ApiRequest request, ConfigWrite write, Note note, Function<ConfigWriter.Done, T> answer) {
         loop.serving();
         String trace = TraceContext.read(request.header(TraceContext.HEADER));
         Caller caller = TraceContext.with(request.visitor().caller(), trace);

@@ -35,6 +35,7 @@ import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.NewBeginning;
 import io.latchkey.zab.tree.Submission.Note;
 import io.latchkey.zab.tree.ZNode;
+import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
@@ -132,18 +133,27 @@ public record ConfigRoutes(HttpLoop loop) {
         Belongings.Remove removal = new Belongings.Remove(name);
         if (!request.isTrue(ReleaseBody.DRY_RUN)) {
             ConfigWrite write = withSettings ? removal : new ConfigWrite.DeleteNamespace(name);
-            new ConfigChanges(loop).answer(request, write, done -> Reply.noContent());
+            request.answer(deleteInBatches(request, write));
         } else if (withSettings) {
             loop.survey(request, tree -> {
                 removal.putAside(new ConfigTree(tree)); // or it is refused
                 return Reply.ok(new JsonObject()
                         .put("name", name)
+                        .put("replacesEarlier", removal.replacesEarlier(tree))
                         .put("drafts", new Drafts(tree, name).count())
                         .put("gray", GrayReleases.read(tree, name).size()));
             });
         } else {
             throw Problem.badRequest("dryRun tells what goes with " + WITH_SETTINGS + "=true: give both");
         }
+    }
+
+    private Future<Reply> deleteInBatches(ApiRequest request, ConfigWrite deletion) {
+        return new ConfigChanges(loop)
+                .perform(
+                        request, deletion, request.note(0), done -> done.after().hasNamespace(request.namespace()))
+                .compose(remains ->
+                        remains ? deleteInBatches(request, deletion) : Future.succeededFuture(Reply.noContent()));
     }
 
     private void listKeys(ApiRequest request) {

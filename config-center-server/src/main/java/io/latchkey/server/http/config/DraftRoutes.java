@@ -27,6 +27,7 @@ import io.latchkey.server.http.request.Need;
 import io.latchkey.server.http.request.Problem;
 import io.latchkey.server.http.request.Reply;
 import io.latchkey.server.http.request.Visitor;
+import io.latchkey.server.ops.Feature;
 import io.latchkey.zab.tree.Submission.Note;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonArray;
@@ -203,6 +204,7 @@ public record DraftRoutes(HttpLoop loop) {
         } else if (visitor.who().kind() != Identity.Kind.USER) {
             throw Problem.notAllowed("only somebody who has signed in can approve a draft");
         }
+        loop.require(Feature.REVIEWS);
         if (!(request.json(Set.of("drafts")).getValue("drafts") instanceof JsonArray looked) || looked.isEmpty()) {
             throw Problem.badRequest("\"drafts\" lists what you have looked at, as "
                     + "{\"drafts\": [{\"key\": \"pool.max\", \"version\": 1}]}");

@@ -39,7 +39,7 @@ final class ReleaseBody {
     private static final Set<String> OF_RELEASE = Set.of(AUTHOR, COMMENT, "changes", DRAFTS, OVERRIDE, DRY_RUN);
     private static final Set<String> OF_CHANGE = Set.of("key", "value", "valueBase64", "delete", "ifVersion");
     /** Of one value by itself. */
-    private static final int VALUE_BYTES_MAX = 1_000_000;
+    static final int VALUE_BYTES_MAX = 1_000_000;
 
     private ReleaseBody() {}
 

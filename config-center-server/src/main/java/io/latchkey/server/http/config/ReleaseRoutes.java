@@ -14,6 +14,7 @@ import io.latchkey.server.config.Overriding;
 import io.latchkey.server.config.Past;
 import io.latchkey.server.config.Past.Moment;
 import io.latchkey.server.config.Release;
+import io.latchkey.server.config.ReleaseSplitter;
 import io.latchkey.server.config.ReleaseWrite;
 import io.latchkey.server.config.Releases;
 import io.latchkey.server.follow.GrayReleases;
@@ -39,6 +40,7 @@ import java.util.Set;
 public record ReleaseRoutes(HttpLoop loop) {
     private static final String RELEASES = ConfigRoutes.NAMESPACE + "/releases";
     private static final String RELEASE = RELEASES + "/{release}";
+    private static final String SPLIT = "split";
     private static final int PAGE = 50;
     private static final int PAGE_MAX = 1_000;
 
@@ -155,7 +157,9 @@ public record ReleaseRoutes(HttpLoop loop) {
     }
 
     private void undo(ApiRequest request) {
-        JsonObject body = request.json(Set.of(ReleaseBody.AUTHOR, ReleaseBody.COMMENT, "force", ReleaseBody.OVERRIDE));
+        JsonObject body =
+                request.json(Set.of(ReleaseBody.AUTHOR, ReleaseBody.COMMENT, "force", SPLIT, ReleaseBody.OVERRIDE));
+        ReleaseSplitter splitter = new ReleaseSplitter(BodyFields.isTrue(body, SPLIT));
         boolean force = BodyFields.isTrue(body, "force");
         String namespace = request.namespace();
         ConfigWrite write = new ReleaseWrite.Undo(
@@ -163,23 +167,41 @@ public record ReleaseRoutes(HttpLoop loop) {
                 request.number("release", "a release"),
                 force,
                 ReleaseBody.bytes(ReleaseBody.note(request, body)),
-                ReleaseBody.allowed(request));
-        new ConfigChanges(loop).answer(request, body, write, done -> released(request, namespace, done));
+                ReleaseBody.allowed(request),
+                splitter);
+        new ConfigChanges(loop).answer(request, body, write, done -> rolledBack(request, done, splitter));
+    }
+
+    private static Reply rolledBack(ApiRequest request, ConfigWriter.Done done, ReleaseSplitter splitter) {
+        Reply reply = released(request, request.namespace(), done);
+        return splitter.isComplete() || reply.body() == null
+                ? reply
+                : new Reply(reply.status(), reply.headers(), new JsonObject(reply.body()).put("more", true));
     }
 
     private void restore(ApiRequest request) {
         JsonObject body = request.json(Set.of(
-                ReleaseBody.AUTHOR, ReleaseBody.COMMENT, PastRoutes.AT, ReleaseBody.OVERRIDE, ReleaseBody.VERSIONS));
+                ReleaseBody.AUTHOR,
+                ReleaseBody.COMMENT,
+                PastRoutes.AT,
+                ReleaseBody.OVERRIDE,
+                ReleaseBody.VERSIONS,
+                SPLIT));
         Moment moment = PastRoutes.moment(loop, BodyFields.text(body, PastRoutes.AT));
         Map<String, Integer> seen = ReleaseBody.versions(body);
         if (body.containsKey(ReleaseBody.VERSIONS) && seen.isEmpty()) {
             throw Problem.badRequest("\"versions\" names no key; without it, all keys are restored");
         }
+        ReleaseSplitter splitter = new ReleaseSplitter(BodyFields.isTrue(body, SPLIT));
+        if (BodyFields.isTrue(body, SPLIT) && !seen.isEmpty()) {
+            throw Problem.badRequest(
+                    "\"split\" cannot be combined with \"versions\"; send fewer keys per request instead");
+        }
         seen.keySet().forEach(key -> ReleaseBody.key(request.namespace(), key));
         int bytes = ReleaseBody.bytes(ReleaseBody.note(request, body));
-        ConfigWrite write =
-                new ReleaseWrite.GoBack(request.namespace(), moment, seen, bytes, ReleaseBody.allowed(request));
-        new ConfigChanges(loop).answer(request, body, write, done -> released(request, request.namespace(), done));
+        ConfigWrite write = new ReleaseWrite.GoBack(
+                request.namespace(), moment, seen, bytes, ReleaseBody.allowed(request), splitter);
+        new ConfigChanges(loop).answer(request, body, write, done -> rolledBack(request, done, splitter));
     }
 
     /** The JSON form of releases: each reader sees only the keys that he may read. */

@@ -21,6 +21,7 @@ import io.latchkey.server.http.request.HttpLoop;
 import io.latchkey.server.http.request.Need;
 import io.latchkey.server.http.request.Problem;
 import io.latchkey.server.http.request.Reply;
+import io.latchkey.server.ops.Feature;
 import io.vertx.core.json.JsonObject;
 import java.util.HashMap;
 import java.util.List;
@@ -96,6 +97,12 @@ public record SettingsRoutes(HttpLoop loop) {
         if (Boolean.TRUE.equals(review) && !request.visitor().isSignedIn()) {
             throw Problem.conflict(
                     "a review takes two people whom the server can tell apart: make users first, " + "and sign in");
+        }
+        if (Boolean.TRUE.equals(review)
+                && !NamespaceSettings.of(loop.latest(), request.namespace())
+                        .review()
+                        .needed()) {
+            loop.require(Feature.REVIEWS);
         }
         Boolean auditReads = wish(body, "auditReads");
         NamespaceSettings settings = new NamespaceSettings(

@@ -3,6 +3,7 @@ package io.latchkey.server.http.request;
 import io.latchkey.server.access.OidcProvider;
 import io.latchkey.server.access.PasswordChecker;
 import io.latchkey.server.access.PortTls;
+import io.latchkey.server.config.WriteSimulator;
 import io.latchkey.server.follow.DeliveryTable;
 import io.latchkey.server.lock.LeaseService;
 import io.latchkey.server.lock.LockWatch;
@@ -32,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  * @param report what the client port tells of itself, with the tree of a loop's view; called on that loop
  * @param locks watches over locks; started by its owner
  * @param deliveries who follows the configuration, and what has arrived
+ * @param simulator runs the preflight checks of bulk operations
  * @param leases grants leases to clients that want locks
  * @param passwords checks passwords for all ports
  * @param provider by which people may sign in; null for none
@@ -48,6 +50,7 @@ public record HttpDependencies(
         Function<LoopView, ServerReport> report,
         LockWatch locks,
         DeliveryTable deliveries,
+        WriteSimulator simulator,
         LeaseService leases,
         PasswordChecker passwords,
         @Nullable OidcProvider provider,

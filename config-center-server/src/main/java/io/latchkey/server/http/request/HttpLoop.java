@@ -10,6 +10,7 @@ import io.latchkey.server.config.KeyIndex;
 import io.latchkey.server.lock.LockWatch;
 import io.latchkey.server.loop.WallClock;
 import io.latchkey.server.ops.ClusterView;
+import io.latchkey.server.ops.Feature;
 import io.latchkey.server.view.LoopView;
 import io.latchkey.zab.runtime.ZabServer;
 import io.latchkey.zab.runtime.ZabServer.Committed;
@@ -44,6 +45,17 @@ public record HttpLoop(
 
     public ClusterView cluster() {
         return dependencies.cluster();
+    }
+
+    /** @throws Problem unless every member supports the feature */
+    public void require(Feature feature) {
+        String reason = cluster()
+                .status()
+                .features()
+                .whyUnsupported(feature, cluster().membership().of(latest()));
+        if (reason != null) {
+            throw Problem.conflict(reason);
+        }
     }
 
     public LockWatch locks() {

@@ -123,7 +123,7 @@ public final class BackupCommand extends PrintingCommand {
     /** Writes it to standard output once it is known to be whole. */
     private int pass() throws IOException, InterruptedException {
         if (asJson()) {
-            throw misused("--json can't go with '-', where the backup itself is written");
+            throw misused("-o json cannot be combined with '-', which writes the backup to standard output");
         }
         try (EncryptedSpool spool = new EncryptedSpool()) {
             fetch(spool.path(), spool::write);

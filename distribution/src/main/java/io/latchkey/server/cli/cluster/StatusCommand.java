@@ -74,6 +74,13 @@ public final class StatusCommand extends ApiCommand {
                     .rows(servers)
                     .lines());
         }
+        JsonNode reporter = teller(answers);
+        if (reporter.path("featureLevel").asInt()
+                < reporter.path("supportedFeatureLevel").asInt()) {
+            lines.add("");
+            lines.add("feature level " + reporter.path("featureLevel") + " of " + reporter.path("supportedFeatureLevel")
+                    + ": some features are disabled until every member is running the new version");
+        }
         addRoom(answers, lines);
         for (JsonNode a : answers) {
             for (JsonNode trouble : a.path("attention")) {

@@ -70,7 +70,7 @@ public final class ApiClient {
     }
 
     /** Asks these nodes, in this order; at least one. Never signs in. */
-    ApiClient(List<URI> nodes) {
+    public ApiClient(List<URI> nodes) {
         this(nodes, null, node -> null);
     }
 

@@ -53,6 +53,9 @@ public final class RmCommand extends KeyCommand {
                     + " administer it.")
     private boolean override;
 
+    @Option(names = PreflightReport.FLAG, description = PreflightReport.FLAG_HELP)
+    private boolean allowIrreversible;
+
     @Mixin
     private final Confirmation confirmation = new Confirmation();
 
@@ -82,21 +85,31 @@ public final class RmCommand extends KeyCommand {
             throw new CliFailure(ExitCode.NOT_FOUND, "there are no keys in " + key + "; nothing was deleted");
         }
         String what = counted(keys, "key");
+        PreflightReport report = PreflightReport.NONE;
         if (namespace) { // also tells whether it may be deleted, before its keys are
             JsonNode more = client.send("DELETE", name.ofNamespace() + WITH_SETTINGS + "&dryRun=true", Map.of(), null);
             what = "the namespace " + name + " with " + what + ", "
                     + counted(more.path("drafts").asInt(), "draft") + ", "
                     + counted(more.path("gray").asInt(), "gray release") + " and its settings";
+            if (more.path("replacesEarlier").asBoolean()) {
+                report = PreflightReport.irreversibleBecause(
+                        name
+                                + ": the retained settings, drafts and gray releases of an earlier namespace with this name are discarded");
+            }
         } else {
             what += " of " + key;
         }
-        if (!confirmation.dryRun()) {
-            confirmation.require(this, "delete " + what + "?");
+        PlanRun run =
+                new PlanRun(confirmation.dryRun(), allowIrreversible, new CheckOption(), signature.body(override));
+        report = report.plus(run.preflight(client, List.of(plan)));
+        report.enforce(run.dryRun(), allowIrreversible, this::say);
+        if (!run.dryRun()) {
+            confirmation.require(this, (report.isReversible() ? "delete " : "irreversibly delete ") + what + "?");
         }
-        return delete(client, plan, what, namespace);
+        return delete(client, run, plan, report, what, namespace);
     }
 
-    private static String counted(int number, String what) {
+    static String counted(int number, String what) {
         return number + " " + what + (number == 1 ? "" : "s");
     }
 
@@ -111,12 +124,12 @@ public final class RmCommand extends KeyCommand {
         return steps;
     }
 
-    private Answer delete(ApiClient client, ChangePlan plan, String what, boolean namespace)
+    private Answer delete(
+            ApiClient client, PlanRun run, ChangePlan plan, PreflightReport report, String what, boolean namespace)
             throws InterruptedException {
-        PlanRun run = new PlanRun(confirmation.dryRun(), new CheckOption(), signature.body(override));
         PrintWriter out = plan.steps().isEmpty() ? new PrintWriter(Writer.nullWriter()) : forPeople();
-        ObjectNode done =
-                (ObjectNode) run.perform(client, List.of(plan), out, this::say).get(0);
+        ObjectNode done = (ObjectNode)
+                run.perform(client, List.of(plan), report, out, this::say).get(0);
         @Nullable String back = run.wayBack(done);
         if (namespace && !run.dryRun()) {
             try {
@@ -134,6 +147,11 @@ public final class RmCommand extends KeyCommand {
                 done.put("takeBack", back),
                 run.dryRun()
                         ? List.of("without --dry-run this deletes " + what)
-                        : List.of("deleted " + what, "take it back by: " + back));
+                        : List.of(
+                                "deleted " + what,
+                                (report.isReversible()
+                                                ? "take it back by: "
+                                                : "an undo would be incomplete; to attempt it: ")
+                                        + back));
     }
 }

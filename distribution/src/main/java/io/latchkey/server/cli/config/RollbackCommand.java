@@ -70,6 +70,14 @@ public final class RollbackCommand extends ApiCommand {
             description = "Of a namespace, past its review; takes a comment and the right to administer it.")
     private boolean override;
 
+    @Option(
+            names = "--dry-run",
+            description = "For a namespace: check the rollback and report its size without changing anything.")
+    private boolean dryRun;
+
+    @Option(names = PreflightReport.FLAG, description = PreflightReport.FLAG_HELP)
+    private boolean allowIrreversible;
+
     @Override
     protected String whereToLook() {
         return version == null ? "; see latchkey releases " + key : "; see latchkey history " + key;
@@ -82,6 +90,9 @@ public final class RollbackCommand extends ApiCommand {
         if (ways > 1 || (ways == 0 && !withSettings)) {
             throw misused("give one of VERSION, --release, --to-release and --at");
         }
+        if (version != null && dryRun) {
+            throw misused("--dry-run requires --release, --to-release or --at");
+        }
         return version == null ? namespace() : key(version);
     }
 
@@ -92,29 +103,78 @@ public final class RollbackCommand extends ApiCommand {
                     "--release, --to-release, --at and --with-settings are for a whole namespace: latchkey rollback "
                             + name.namespace());
         }
-        ObjectNode body = signature.body(override);
+        ApiClient client = client();
+        String moment = release != null ? release.toString() : at;
+        List<Integer> releases = undone == null ? List.of() : undone;
+        PreflightReport report = preflight(client, name, moment, releases);
+        if (report != null) {
+            report.enforce(dryRun, allowIrreversible, this::say);
+        }
+        if (dryRun) {
+            return describe(name, report);
+        }
         ArrayNode answers = ApiClient.JSON.createArrayNode();
         if (withSettings) {
-            answers.add(client().send("PUT", name.ofNamespace() + RmCommand.WITH_SETTINGS, Map.of(), new byte[0]));
+            answers.add(client.send("PUT", name.ofNamespace() + RmCommand.WITH_SETTINGS, Map.of(), new byte[0]));
             forPeople().println(name + " has the settings, drafts and gray releases with which it was deleted");
         }
-        if (at != null || release != null) {
-            body.put("at", release != null ? release.toString() : at);
-            answers.add(tell(client().sendJson("POST", name.ofNamespace() + "/restore", body)));
-        } else {
-            body.put("force", force);
-            for (int number : undone == null ? List.<Integer>of() : undone) {
-                answers.add(
-                        tell(client().sendJson("POST", name.ofNamespace() + "/releases/" + number + "/undo", body)));
-            }
+        ObjectNode body = signature.body(override);
+        if (report != null) { // older servers reject the field
+            body.put("split", true);
+        }
+        if (moment != null) {
+            rollBack(client, name.ofNamespace() + "/restore", body.put("at", moment), answers);
+        }
+        for (int number : releases) {
+            rollBack(client, name.ofNamespace() + "/releases/" + number + "/undo", body.put("force", force), answers);
         }
         return new Answer(answers.size() == 1 ? answers.get(0) : answers, List.of());
     }
 
-    /** At once, since the next step may fail. */
-    private JsonNode tell(JsonNode answer) {
-        forPeople().println(KeysRequest.outcome(answer));
-        return answer;
+    private @Nullable PreflightReport preflight(
+            ApiClient client, KeyName name, @Nullable String moment, List<Integer> releases)
+            throws InterruptedException {
+        ObjectNode body = signature.body(false);
+        if (moment != null) {
+            body.put("at", moment);
+        } else {
+            releases.forEach(body.put("force", force).putArray("undo")::add);
+        }
+        return PreflightReport.request(client, name, body);
+    }
+
+    private static Answer describe(KeyName name, @Nullable PreflightReport report) {
+        if (report == null) {
+            throw new CliFailure("the server is too old to support --dry-run for a rollback; nothing was changed");
+        }
+        ObjectNode json = ApiClient.object()
+                .put("namespace", name.namespace())
+                .put("changed", report.changed())
+                .put("releases", report.releases());
+        report.irreversible().forEach(json.putArray("irreversible")::add);
+        return new Answer(
+                json,
+                name + ": dry run; the rollback would change " + RmCommand.counted(report.changed(), "key") + " in "
+                        + RmCommand.counted(report.releases(), "release"));
+    }
+
+    /** Repeats the request until the server reports no more work, and prints each release immediately. */
+    private void rollBack(ApiClient client, String path, ObjectNode body, ArrayNode answers)
+            throws InterruptedException {
+        JsonNode answer;
+        do {
+            try {
+                answer = client.sendJson("POST", path, body);
+            } catch (CliFailure e) {
+                throw answers.isEmpty()
+                        ? e
+                        : new CliFailure(
+                                e.exitCode(),
+                                e.getMessage() + ". The rollback is incomplete; run the command again to resume");
+            }
+            answers.add(answer);
+            forPeople().println(KeysRequest.outcome(answer));
+        } while (answer.path("more").asBoolean());
     }
 
     private Answer key(long version) throws InterruptedException {

@@ -1,7 +1,6 @@
 package io.latchkey.server.cli.files;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.latchkey.server.cli.command.ApiClient;
 import io.latchkey.server.cli.command.ApiCommand.KeyCommand;
 import io.latchkey.server.cli.command.CliFailure;
@@ -10,10 +9,8 @@ import io.latchkey.server.cli.command.KeyName;
 import io.latchkey.server.cli.config.ChangePlan;
 import io.latchkey.server.cli.config.LiveValues;
 import io.latchkey.server.cli.config.PlanRun.PlanOptions;
-import io.latchkey.server.cli.config.Signature;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -72,34 +69,16 @@ public final class CopyCommand extends KeyCommand {
         }
         ApiClient client = other.client(api());
         ChangePlan plan = ChangePlan.of(target, wanted(values.bytes()), LiveValues.read(client, target), prune);
+        List<ChangePlan.Step> unsaved = draft ? DraftBatch.unsaved(client, plan) : List.of();
         if (draft && !options.isDryRun()) {
-            ArrayNode drafts = save(client, plan, options.run().signed());
+            ArrayNode drafts = DraftBatch.save(
+                    client, target.namespace(), unsaved, options.run().signed());
             return new Answer(
                     drafts,
                     target + ": " + drafts.size() + (drafts.size() == 1 ? " draft" : " drafts")
                             + " saved; publish by: latchkey drafts publish " + KeyName.typed(target.namespace()));
         }
         return new Answer(options.run().perform(client, List.of(plan), forPeople(), this::say), List.of());
-    }
-
-    /**
-     * Saves a draft for each key; none of others is replaced.
-     *
-     * @param signed author and comment, as a request for a release has them
-     * @return the drafts as the server tells them
-     */
-    private static ArrayNode save(ApiClient client, ChangePlan plan, ObjectNode signed) throws InterruptedException {
-        Map<String, String> headers = Signature.headers(signed);
-        headers.putAll(Signature.conditions(0L));
-        headers.put("Content-Type", "application/octet-stream");
-        ArrayNode saved = ApiClient.JSON.createArrayNode();
-        for (ChangePlan.Step step : plan.steps()) {
-            byte[] value = step.value();
-            String path = new KeyName(plan.to().namespace(), step.key()).in("drafts");
-            String query = "?base=" + step.version() + (value == null ? "&deletion" : "");
-            saved.add(client.send("PUT", path + query, headers, value == null ? new byte[0] : value));
-        }
-        return saved;
     }
 
     private SortedMap<String, byte[]> wanted(SortedMap<String, byte[]> all) {

@@ -1,0 +1,143 @@
+package io.latchkey.server.config;
+
+import io.latchkey.protocol.ZPath;
+import io.latchkey.server.config.ConfigRefusal.Why;
+import io.latchkey.server.config.WriteSimulator.Simulation;
+import io.latchkey.zab.tree.Acl;
+import io.latchkey.zab.tree.NodeKind;
+import io.latchkey.zab.tree.ZNode;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks a bulk operation before its first write: simulates all of its releases, and then their undo. Not thread-safe;
+ * runs on a worker thread.
+ */
+public final class Preflight {
+    private final Simulation simulation;
+    private final String namespace;
+    private final ConfigTree before;
+    private final Set<String> changedKeys = new TreeSet<>();
+    private final List<Integer> releases = new ArrayList<>();
+
+    /**
+     * @param memoryBytes how much the operation adds to the data in memory; negative if it frees memory
+     * @param irreversible what an undo would not restore; empty if the undo is complete
+     * @param warnings obstacles to the undo that an operator can remove
+     */
+    public record Report(
+            int releases, int changed, long memoryBytes, List<String> irreversible, List<String> warnings) {}
+
+    private enum Loss {
+        VALUE("the previous values of %s are not kept in the history"),
+        ACL("the custom ACLs of %s are not kept; an undo applies the ACL of the parent"),
+        EPHEMERAL("%s belong to a session; an undo re-creates them as persistent keys");
+
+        private final String message;
+
+        Loss(String message) {
+            this.message = message;
+        }
+    }
+
+    public Preflight(Simulation simulation, String namespace) {
+        this.simulation = simulation;
+        this.namespace = namespace;
+        this.before = simulation.tree();
+    }
+
+    /** @throws ConfigRefusal if this release of the operation would fail */
+    public void publish(ConfigWrite write) {
+        int previous = Releases.newest(simulation.tree().tree(), namespace);
+        try {
+            simulation.apply(write);
+        } catch (ConfigRefusal e) {
+            throw e.why() == Why.NOT_ACCEPTED
+                    ? new ConfigRefusal(e.why(), "nothing was changed, because " + e.detail())
+                    : e;
+        }
+        Release release = Releases.of(simulation.tree().tree(), namespace).get(previous + 1);
+        if (release != null) {
+            releases.add(release.number());
+            release.items().forEach(item -> changedKeys.add(item.key()));
+        }
+    }
+
+    /** As {@link #publish}, for a rollback that is split into as many releases as it needs. */
+    public void rollBack(Function<ReleaseSplitter, ConfigWrite> rollback) {
+        ReleaseSplitter splitter = new ReleaseSplitter(true);
+        do {
+            publish(rollback.apply(splitter));
+        } while (!splitter.isComplete());
+    }
+
+    /** Ends the check. */
+    public Report report() {
+        long memoryBytes = simulation.growthBytes();
+        List<String> irreversible = losses();
+        List<String> warnings = new ArrayList<>();
+        try {
+            if (irreversible.isEmpty()) {
+                undo();
+            }
+        } catch (ConfigRefusal e) {
+            if (e.why() == Why.TOO_CONTENDED) {
+                throw e;
+            } else if (e.why() == Why.NOT_ACCEPTED) {
+                warnings.add("an undo is not possible with the current limits, because " + e.detail());
+            } else {
+                irreversible.add(e.detail());
+            }
+        }
+        return new Report(releases.size(), changedKeys.size(), memoryBytes, irreversible, warnings);
+    }
+
+    private void undo() {
+        for (int i = releases.size() - 1; i >= 0; i--) {
+            ReleaseSplitter splitter = new ReleaseSplitter(true);
+            do {
+                simulation.apply(new ReleaseWrite.Undo(namespace, releases.get(i), true, 0, key -> {}, splitter));
+            } while (!splitter.isComplete());
+        }
+    }
+
+    private List<String> losses() {
+        Map<Loss, List<String>> lost = new EnumMap<>(Loss.class);
+        for (String key : changedKeys) {
+            Loss loss = loss(new ConfigKey(namespace, key));
+            if (loss != null) {
+                lost.computeIfAbsent(loss, any -> new ArrayList<>()).add(key);
+            }
+        }
+        List<String> losses = new ArrayList<>();
+        lost.forEach((loss, keys) -> losses.add(loss.message.formatted(
+                keys.size() + " of " + changedKeys.size() + " keys (such as '" + keys.get(0) + "')")));
+        return losses;
+    }
+
+    private @Nullable Loss loss(ConfigKey key) {
+        ZNode was = before.tree().node(key.path());
+        ConfigTree after = simulation.tree();
+        if (was == null || was.data() == null) {
+            return null;
+        } else if (after.revisionAlone(key, before.version(key)) == null) {
+            return Loss.VALUE;
+        } else if (after.tree().node(key.path()) != null) {
+            return null;
+        } else if (was.kind() == NodeKind.EPHEMERAL) {
+            return Loss.EPHEMERAL;
+        }
+        return inheritedAcl(after, key.path()).equals(was.acl()) ? null : Loss.ACL;
+    }
+
+    private static List<Acl> inheritedAcl(ConfigTree tree, String path) {
+        ZNode node = tree.tree().node(path);
+        return node != null ? node.acl() : inheritedAcl(tree, ZPath.parent(path));
+    }
+}

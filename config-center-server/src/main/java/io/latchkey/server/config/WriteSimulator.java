@@ -1,0 +1,108 @@
+package io.latchkey.server.config;
+
+import io.latchkey.protocol.ErrorCode;
+import io.latchkey.server.config.ConfigRefusal.Why;
+import io.latchkey.zab.tree.Caller;
+import io.latchkey.zab.tree.DataTree;
+import io.latchkey.zab.tree.Preparer;
+import io.latchkey.zab.tree.Request;
+import io.latchkey.zab.tree.Submission;
+import io.latchkey.zab.tree.Submission.Note;
+import io.latchkey.zab.tree.WriteRule;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
+
+/**
+ * Applies writes to a private copy of the tree, with the same rules as the leader. Every quota and retention rule is
+ * therefore covered without being listed here. The copies of all concurrent simulations together use at most the memory
+ * that is free under the data limit, plus one release each. Thread-safe.
+ */
+public final class WriteSimulator {
+    private final Supplier<List<WriteRule>> rules;
+    private final ToLongFunction<DataTree> dataBytesMax;
+    private final AtomicLong simulatedBytes = new AtomicLong();
+
+    /** @param rules creates the leader's write rules, which are not thread-safe */
+    public WriteSimulator(Supplier<List<WriteRule>> rules, ToLongFunction<DataTree> dataBytesMax) {
+        this.rules = rules;
+        this.dataBytesMax = dataBytesMax;
+    }
+
+    /** @param reservedBytes memory that the caller will use in other namespaces first */
+    public Simulation start(DataTree tree, Note note, long nowMs, long reservedBytes) {
+        return new Simulation(tree, note, nowMs, reservedBytes);
+    }
+
+    /** One sequence of writes. Not thread-safe. */
+    public final class Simulation implements AutoCloseable {
+        private final Preparer preparer = new Preparer(rules.get());
+        private final DataTree initial;
+        private final Note note;
+        private final long nowMs;
+        private final long reservedBytes;
+        private DataTree tree;
+        private long chargedBytes;
+
+        private Simulation(DataTree initial, Note note, long nowMs, long reservedBytes) {
+            this.initial = initial;
+            this.tree = initial;
+            this.note = note;
+            this.nowMs = nowMs;
+            this.reservedBytes = reservedBytes;
+        }
+
+        ConfigTree tree() {
+            return new ConfigTree(tree);
+        }
+
+        long growthBytes() {
+            return tree.memoryBytes() - initial.memoryBytes();
+        }
+
+        /** @throws ConfigRefusal if the leader would reject the write */
+        void apply(ConfigWrite write) {
+            List<Request> requests = write.plan(tree()).requests();
+            if (requests.isEmpty()) {
+                return;
+            }
+            Submission submission = new Submission(0, 0, Caller.SERVER, note, new Request.Multi(requests));
+            DataTree.Applied applied = preparer.prepare(tree, tree.zxid() + 1, 0, 0, nowMs, submission)
+                    .applied();
+            ErrorCode error = applied.result().error();
+            boolean addsData = applied.changes().stream().anyMatch(change -> NamespaceRoom.grown(change) != null);
+            long limit = dataBytesMax.applyAsLong(tree);
+            if (error == ErrorCode.QUOTA_EXCEEDED) {
+                throw new ConfigRefusal(
+                        Why.NOT_ACCEPTED,
+                        "it would exceed a limit or quota of the namespace; see 'latchkey memory', and raise the limit"
+                                + " with 'latchkey namespace NS --bytes N' or '--nodes N'");
+            } else if (error != ErrorCode.OK) {
+                throw new ConfigRefusal(Why.NOT_ACCEPTED, "the leader would reject it with " + error);
+            } else if (addsData && applied.tree().memoryBytes() + reservedBytes > limit) {
+                throw new ConfigRefusal(
+                        Why.NOT_ACCEPTED,
+                        "it would exceed the data limit of the cluster, " + limit
+                                + " bytes; free memory with 'latchkey memory', or increase the heap");
+            }
+            tree = applied.tree();
+            charge(limit);
+        }
+
+        private void charge(long limit) {
+            long growth = Math.max(chargedBytes, growthBytes());
+            long all = simulatedBytes.addAndGet(growth - chargedBytes);
+            chargedBytes = growth;
+            if (all > growth && initial.memoryBytes() + all > limit) {
+                throw new ConfigRefusal(Why.TOO_CONTENDED, "other preflight checks are using the free memory; retry");
+            }
+        }
+
+        @Override
+        public void close() {
+            simulatedBytes.addAndGet(-chargedBytes);
+            chargedBytes = 0;
+        }
+    }
+}
