@@ -88,6 +88,12 @@
       <artifactId>vertx-json-schema</artifactId>
     </dependency>
     <dependency>
+      <!-- linear-time evaluation of schema patterns on which the JDK's engine backtracks excessively -->
+      <groupId>com.google.re2j</groupId>
+      <artifactId>re2j</artifactId>
+      <version>1.8</version>
+    </dependency>
+    <dependency>
       <!-- tokens that a provider has signed -->
       <groupId>com.nimbusds</groupId>
       <artifactId>nimbus-jose-jwt</artifactId>

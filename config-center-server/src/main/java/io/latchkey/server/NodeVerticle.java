@@ -22,6 +22,7 @@ import io.latchkey.server.loop.AcceptedConnections;
 import io.latchkey.server.loop.Attention;
 import io.latchkey.server.loop.FileDescriptors;
 import io.latchkey.server.loop.WallClock;
+import io.latchkey.server.loop.WorkerPool;
 import io.latchkey.server.ops.ClusterEvents;
 import io.latchkey.server.ops.ClusterPast;
 import io.latchkey.server.ops.ClusterStatus;
@@ -62,7 +63,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -127,6 +127,7 @@ public final class NodeVerticle extends VerticleBase {
 
     @Override
     public Future<?> start() {
+        WorkerPool.retainAll(vertx);
         Future<?> warm = warmUp();
         return openHealth()
                 .compose(ignored -> vertx.executeBlocking(this::openStorage))
@@ -173,7 +174,10 @@ public final class NodeVerticle extends VerticleBase {
             storage.setAside(why);
         }
         if (config.peers() != null && Files.isDirectory(config.dataDir())) {
-            Executor writer = save -> vertx.executeBlocking(Executors.callable(save), false);
+            Executor writer = save -> WorkerPool.MONITORING.run(vertx, () -> {
+                save.run();
+                return save;
+            });
             MemberValuesFile.attach(config.dataDir().resolve("member-limits"), room.reported(), writer);
             MemberValuesFile.attach(config.dataDir().resolve("member-features"), features.reported(), writer);
         }
@@ -474,7 +478,8 @@ public final class NodeVerticle extends VerticleBase {
         }
 
         private void lookOn(Vertx vertx) {
-            vertx.executeBlocking(this::look, false)
+            WorkerPool.MONITORING
+                    .run(vertx, this::look)
                     .onFailure(e -> attention.happens("look", "the server can't look into " + dataDir + ": " + e));
         }
 

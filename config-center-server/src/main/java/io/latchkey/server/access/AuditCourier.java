@@ -1,5 +1,6 @@
 package io.latchkey.server.access;
 
+import io.latchkey.server.loop.WorkerPool;
 import io.latchkey.server.view.LoopView;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.ZNode;
@@ -70,7 +71,8 @@ public final class AuditCourier {
     }
 
     private Future<AuditPosition> bringAfter(DataTree tree, AuditPosition last) {
-        return vertx.executeBlocking(() -> AuditTrail.after(tree, last, AT_ONCE), false)
+        return WorkerPool.AUDIT
+                .run(vertx, () -> AuditTrail.after(tree, last, AT_ONCE))
                 .compose(records -> {
                     if (records.isEmpty()) {
                         brought = AuditTrail.node(tree);

@@ -1,6 +1,7 @@
 package io.latchkey.server.access;
 
 import io.latchkey.server.loop.Attention;
+import io.latchkey.server.loop.WorkerPool;
 import io.latchkey.zab.files.BusyFiles;
 import io.latchkey.zab.files.Rights;
 import io.latchkey.zab.tree.DataTree;
@@ -74,7 +75,7 @@ public final class AuditFile implements AuditCourier.Receiver {
     }
 
     private <T> Future<T> done(Callable<T> work) {
-        return vertx.executeBlocking(work, false).onSuccess(done -> succeeded()).onFailure(this::failed);
+        return WorkerPool.AUDIT.run(vertx, work).onSuccess(done -> succeeded()).onFailure(this::failed);
     }
 
     private void succeeded() {

@@ -2,6 +2,7 @@ package io.latchkey.server.access;
 
 import io.latchkey.certificates.StoreFile;
 import io.latchkey.server.loop.Attention;
+import io.latchkey.server.loop.WorkerPool;
 import io.latchkey.server.peer.PeerAddress;
 import io.latchkey.zab.files.BusyFiles;
 import io.latchkey.zab.tree.DataTree;
@@ -68,7 +69,8 @@ public final class AuditSyslog implements AuditCourier.Receiver {
 
     @Override
     public Future<AuditPosition> position(DataTree tree) {
-        return vertx.executeBlocking(this::sent, false)
+        return WorkerPool.AUDIT
+                .run(vertx, this::sent)
                 .compose(sent -> undelivered
                         ? Future.succeededFuture(sent)
                         : send(Buffer.buffer()).onSuccess(probed -> succeeded()).map(sent))
@@ -99,7 +101,7 @@ public final class AuditSyslog implements AuditCourier.Receiver {
         String last = records.get(records.size() - 1).json().encode();
         undelivered = true;
         return send(messages)
-                .compose(taken -> vertx.executeBlocking(() -> keep(last), false))
+                .compose(taken -> WorkerPool.AUDIT.run(vertx, () -> keep(last)))
                 .onSuccess(kept -> succeeded())
                 .onFailure(this::failed);
     }
@@ -132,7 +134,8 @@ public final class AuditSyslog implements AuditCourier.Receiver {
     }
 
     private Future<Void> send(Buffer messages) {
-        return vertx.executeBlocking(() -> ClientTls.dialing(collector.certificate(), collector.authority()), false)
+        return WorkerPool.AUDIT
+                .run(vertx, () -> ClientTls.dialing(collector.certificate(), collector.authority()))
                 .compose(options -> SyslogExchange.send(vertx, options, collector.address(), messages));
     }
 

@@ -1,39 +1,23 @@
 package io.latchkey.server.config;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.latchkey.server.config.Finding.SyntaxFault;
 import io.latchkey.server.config.FormatSettings.CheckLevel;
 import io.latchkey.zab.tree.Request;
 import io.latchkey.zab.tree.ZNode;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
-import io.vertx.json.schema.Draft;
-import io.vertx.json.schema.JsonSchema;
-import io.vertx.json.schema.JsonSchemaOptions;
-import io.vertx.json.schema.OutputFormat;
-import io.vertx.json.schema.OutputUnit;
-import io.vertx.json.schema.SchemaException;
-import io.vertx.json.schema.Validator;
-import java.io.IOException;
-import java.io.StringReader;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Properties;
-import java.util.Set;
-import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.regex.PatternSyntaxException;
 import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.api.ConstructNode;
-import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Parse;
 import org.snakeyaml.engine.v2.events.Event;
@@ -52,8 +36,10 @@ import org.snakeyaml.engine.v2.schema.Schema;
  */
 public final class CheckedWrite implements ConfigWrite {
     private final ConfigWrite write;
+    private final String namespace;
     private final @Nullable CheckLevel asked;
     private final boolean isLong;
+    private final SchemaCheck schemas = new SchemaCheck();
 
     private volatile List<Finding> findings = List.of();
 
@@ -61,7 +47,8 @@ public final class CheckedWrite implements ConfigWrite {
      * @param asked what the request wants; null for what the namespace says
      * @param isLong whether to look at the values may take long, beside what the change itself does
      */
-    public CheckedWrite(ConfigWrite write, @Nullable CheckLevel asked, boolean isLong) {
+    public CheckedWrite(ConfigWrite write, String namespace, @Nullable CheckLevel asked, boolean isLong) {
+        this.namespace = namespace;
         this.write = write;
         this.asked = asked;
         this.isLong = isLong;
@@ -70,6 +57,13 @@ public final class CheckedWrite implements ConfigWrite {
     @Override
     public boolean isLong() {
         return isLong || write.isLong();
+    }
+
+    @Override
+    public Future<Plan> planInBackground(Vertx vertx, ConfigTree center) {
+        return FormatSettings.hasSchemas(center.tree(), namespace)
+                ? ValidationQueue.of(vertx).run(vertx, namespace, () -> plan(center))
+                : ConfigWrite.super.planInBackground(vertx, center);
     }
 
     @Override
@@ -105,7 +99,7 @@ public final class CheckedWrite implements ConfigWrite {
         }
         FormatSettings settings =
                 known.computeIfAbsent(key.namespace(), namespace -> FormatSettings.of(center.tree(), namespace));
-        Finding finding = finding(settings, key.key(), value);
+        Finding finding = finding(settings, key.key(), value, schemas);
         if (finding == null) {
             doubt(settings.format(key.key()), key.key(), value, found);
             return false;
@@ -122,158 +116,17 @@ public final class CheckedWrite implements ConfigWrite {
     }
 
     /** Null if the value is what the key says. */
-    static @Nullable Finding finding(FormatSettings settings, String key, byte[] value) {
+    static @Nullable Finding finding(FormatSettings settings, String key, byte[] value, SchemaCheck schemas) {
         ValueFormat format = settings.format(key);
         SyntaxFault fault = SyntaxCheck.fault(format, value);
         var schema = fault == null ? settings.schema(key) : null;
-        fault = schema == null ? fault : SchemaCheck.fault(schema, format, value);
+        fault = schema == null ? fault : schemas.fault(schema, format, value);
         return fault == null ? null : new Finding(key, format, fault, false);
     }
 
     /** What was published all the same. */
     public List<Finding> findings() {
         return findings;
-    }
-
-    /**
-     * Whether a document is as a JSON Schema says. How long that takes is up to the schema, whose patterns can take
-     * very long: so only those who may administer a namespace set schemas, and they are used on workers alone.
-     */
-    static final class SchemaCheck {
-        /** Values in a document, each as often as it is used: an alias in YAML can stand for many. */
-        private static final int VALUES_MAX = 200_000;
-
-        private static final ObjectMapper JSON = new ObjectMapper();
-        private static final JsonSchemaOptions OPTIONS = new JsonSchemaOptions()
-                .setBaseUri("latchkey:/")
-                .setDraft(Draft.DRAFT202012)
-                .setOutputFormat(OutputFormat.Basic);
-        /** Errors at these only say that there is another one below. */
-        private static final Set<String> ABOVE = Set.of(
-                "properties", "additionalProperties", "patternProperties", "items", "prefixItems", "allOf", "$ref");
-
-        private int values;
-
-        private SchemaCheck() {}
-
-        /** @param value must be sound; of XML and text it is not looked at */
-        static @Nullable SyntaxFault fault(JsonObject schema, ValueFormat format, byte[] value) {
-            String text = SyntaxCheck.text(value);
-            if (text == null || format == ValueFormat.XML || format == ValueFormat.TEXT || format == ValueFormat.ANY) {
-                return null;
-            }
-            try {
-                SchemaCheck check = new SchemaCheck();
-                for (Object document : documents(format, text)) {
-                    SyntaxFault fault = fault(schema, check.json(document));
-                    if (fault != null) {
-                        return fault;
-                    }
-                }
-                return null;
-            } catch (IOException | YamlEngineException e) {
-                return whole("it can't be compared with the schema: "
-                        + String.valueOf(e.getMessage()).lines().findFirst().orElse(""));
-            } catch (SchemaException | PatternSyntaxException e) {
-                return whole("the schema can't be used: " + e.getMessage());
-            } catch (TooMany e) {
-                return whole("it has more than " + VALUES_MAX + " values, with those that aliases repeat");
-            }
-        }
-
-        private static SyntaxFault whole(String why) {
-            return new SyntaxFault(0, 0, "", why);
-        }
-
-        private static @Nullable SyntaxFault fault(JsonObject schema, @Nullable Object document) {
-            OutputUnit result =
-                    Validator.create(JsonSchema.of(inNumbers(schema)), OPTIONS).validate(document);
-            List<OutputUnit> errors = result.getErrors();
-            if (Boolean.TRUE.equals(result.getValid())) {
-                return null;
-            } else if (errors == null || errors.isEmpty()) {
-                return whole("it is not as the schema says");
-            }
-            OutputUnit error = errors.stream()
-                    .filter(one -> !ABOVE.contains(last(one.getKeywordLocation())))
-                    .findFirst()
-                    .orElse(errors.get(errors.size() - 1));
-            String path = error.getInstanceLocation().replaceFirst("^#/?", "");
-            return new SyntaxFault(0, 0, path, String.valueOf(error.getError()));
-        }
-
-        /** Draft 4 has the limit in {@code maximum}, and says that it is exclusive by {@code true}. */
-        private static JsonObject inNumbers(JsonObject schema) {
-            JsonObject plain = new JsonObject();
-            schema.forEach(member -> plain.put(member.getKey(), inNumbers(member.getValue())));
-            for (String limit : List.of("maximum", "minimum")) {
-                String exclusive = "exclusive" + Character.toUpperCase(limit.charAt(0)) + limit.substring(1);
-                if (plain.getValue(limit) instanceof Number number && plain.getValue(exclusive) instanceof Boolean is) {
-                    plain.remove(exclusive);
-                    if (is) {
-                        plain.remove(limit);
-                        plain.put(exclusive, number);
-                    }
-                }
-            }
-            return plain;
-        }
-
-        private static @Nullable Object inNumbers(@Nullable Object value) {
-            if (value instanceof JsonArray list) {
-                JsonArray plain = new JsonArray();
-                list.forEach(one -> plain.add(inNumbers(one)));
-                return plain;
-            }
-            return value instanceof JsonObject schema ? inNumbers(schema) : value;
-        }
-
-        private static String last(String location) {
-            return location.substring(location.lastIndexOf('/') + 1);
-        }
-
-        private static Iterable<?> documents(ValueFormat format, String text) throws IOException {
-            return switch (format) {
-                case YAML ->
-                    new Load(LoadSettings.builder()
-                                    .setCodePointLimit(Integer.MAX_VALUE)
-                                    .setSchema(new OlderYaml()) // as applications read it, also with what << merges
-                                    .build())
-                            .loadAllFromString(text);
-                case TOML -> List.of(JSON.convertValue(SyntaxCheck.TomlSyntax.TOML.readTree(text), Map.class));
-                case PROPERTIES -> {
-                    Properties properties = new Properties();
-                    properties.load(new StringReader(text));
-                    yield List.of(properties);
-                }
-                default -> Collections.singletonList(JSON.readValue(text, Object.class));
-            };
-        }
-
-        /** The same as Vert.x has it. */
-        private @Nullable Object json(@Nullable Object value) {
-            if (++values > VALUES_MAX) {
-                throw new TooMany();
-            } else if (value instanceof Map<?, ?> map) {
-                Map<String, @Nullable Object> members = new TreeMap<>();
-                map.forEach((name, member) -> members.put(String.valueOf(name), json(member)));
-                return new JsonObject(members);
-            } else if (value instanceof Iterable<?> list) {
-                List<@Nullable Object> elements = new ArrayList<>();
-                list.forEach(element -> elements.add(json(element)));
-                return new JsonArray(elements);
-            }
-            return value == null || value instanceof Number || value instanceof Boolean ? value : value.toString();
-        }
-
-        /** Ends the walk through a document. */
-        private static final class TooMany extends RuntimeException {
-            private static final long serialVersionUID = 1;
-
-            TooMany() {
-                super(null, null, false, false);
-            }
-        }
     }
 
     /**

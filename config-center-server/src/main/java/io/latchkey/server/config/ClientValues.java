@@ -11,9 +11,14 @@ import io.latchkey.zab.tree.Txn;
 import io.latchkey.zab.tree.WriteRule;
 import io.latchkey.zab.tree.ZNode;
 import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,11 +47,31 @@ public final class ClientValues {
                 && (settings.format(key.key()) != ValueFormat.ANY || FormatSettings.hasSchemas(tree, key.namespace()));
     }
 
-    /** What is wrong with the first value that is not what its key says; null if none is. May take long. */
-    public static @Nullable String fault(DataTree tree, Request request) {
+    /** Validates the values of a request in the background. The result is null if all of them are valid. */
+    public static Future<@Nullable String> validate(Vertx vertx, DataTree tree, Request request) {
+        Callable<@Nullable String> validation = () -> fault(tree, request, new SchemaCheck(), new HashMap<>());
+        String namespace = namespaceWithSchemas(tree, request);
+        return namespace == null
+                ? vertx.executeBlocking(validation, false)
+                : ValidationQueue.of(vertx).run(vertx, namespace, validation);
+    }
+
+    private static @Nullable String namespaceWithSchemas(DataTree tree, Request request) {
+        List<Request> ops = request instanceof Request.Multi multi ? multi.ops() : List.of(request);
+        for (Request op : ops) {
+            ConfigKey key = key(op);
+            if (key != null && FormatSettings.hasSchemas(tree, key.namespace())) {
+                return key.namespace();
+            }
+        }
+        return null;
+    }
+
+    private static @Nullable String fault(
+            DataTree tree, Request request, SchemaCheck schemas, Map<String, FormatSettings> settings) {
         if (request instanceof Request.Multi multi) {
             for (Request op : multi.ops()) {
-                String fault = fault(tree, op);
+                String fault = fault(tree, op, schemas, settings);
                 if (fault != null) {
                     return fault;
                 }
@@ -62,7 +87,11 @@ public final class ClientValues {
         if (node != null && Arrays.equals(node.data(), value)) {
             return null; // stored already: it keeps nobody from changing others beside it
         }
-        Finding finding = CheckedWrite.finding(FormatSettings.of(tree, key.namespace()), key.key(), value);
+        Finding finding = CheckedWrite.finding(
+                settings.computeIfAbsent(key.namespace(), name -> FormatSettings.of(tree, name)),
+                key.key(),
+                value,
+                schemas);
         // the parser's own words may name parts of the value, and this goes into the log
         return finding == null
                 ? null

@@ -5,6 +5,8 @@ import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.CreateMode;
 import io.latchkey.zab.tree.Request;
 import io.latchkey.zab.tree.ZNode;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -23,6 +25,11 @@ public interface ConfigWrite {
     /** Whether to plan may take so long that an event loop should not wait for it. */
     default boolean isLong() {
         return false;
+    }
+
+    /** Runs {@link #plan} on a worker thread. The future completes on the calling context. */
+    default Future<Plan> planInBackground(Vertx vertx, ConfigTree center) {
+        return vertx.executeBlocking(() -> plan(center), false);
     }
 
     /**

@@ -47,9 +47,7 @@ public record ConfigWriter(LoopView view) {
             LoopView view, ConfigWrite write, @Nullable Note note, Caller caller) {
         Future<Done> attempt(ConfigTree before, int round) {
             if (write.isLong()) {
-                return Vertx.currentContext()
-                        .owner()
-                        .executeBlocking(() -> write.plan(before), false)
+                return write.planInBackground(Vertx.currentContext().owner(), before)
                         .compose(plan -> submit(plan, before, round), failure -> refused(failure, round));
             }
             Plan plan;

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
@@ -24,6 +25,7 @@ public final class MemberValuesFile {
     private static final Logger log = LoggerFactory.getLogger(MemberValuesFile.class);
     private static final Pattern LINE = Pattern.compile("(\\d{1,3}) (\\d{1,18})");
 
+    private final ReentrantLock lock = new ReentrantLock();
     private final Path file;
     private final MemberValues values;
 
@@ -58,17 +60,22 @@ public final class MemberValuesFile {
         }
     }
 
-    private synchronized void save() {
-        StringBuilder text = new StringBuilder();
-        values.all()
-                .forEach((server, bytes) ->
-                        text.append(server).append(' ').append(bytes).append('\n'));
-        Path temporary = file.resolveSibling(file.getFileName() + ".new");
+    private void save() {
+        lock.lock();
         try {
-            Files.writeString(temporary, text, CREATE, WRITE, TRUNCATE_EXISTING, SYNC);
-            Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
-        } catch (IOException e) {
-            log.warn("cannot write {}; a restart forgets what other members have reported: {}", file, e.toString());
+            StringBuilder text = new StringBuilder();
+            values.all()
+                    .forEach((server, bytes) ->
+                            text.append(server).append(' ').append(bytes).append('\n'));
+            Path temporary = file.resolveSibling(file.getFileName() + ".new");
+            try {
+                Files.writeString(temporary, text, CREATE, WRITE, TRUNCATE_EXISTING, SYNC);
+                Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
+            } catch (IOException e) {
+                log.warn("cannot write {}; a restart forgets what other members have reported: {}", file, e.toString());
+            }
+        } finally {
+            lock.unlock();
         }
     }
 }

@@ -1,10 +1,14 @@
 package io.latchkey.server.view;
 
-/** Too many writes are pending in the engine. This one was not accepted; trying again later may succeed. */
+/** The server has too much work queued and did not accept the request. A later retry may succeed. */
 public final class Overloaded extends RuntimeException {
     private static final long serialVersionUID = 1;
 
     Overloaded() {
-        super("too many writes are pending", null, false, false);
+        this("too many writes are in progress");
+    }
+
+    public Overloaded(String message) {
+        super(message, null, false, false);
     }
 }

@@ -144,16 +144,12 @@ final class RequestProcessor implements WatchingConnection, LockEntries.Listener
     /** Refuses values that are not what their keys say. */
     private void lookAtValues(int xid, ClientRequest.Update request, int bytes) {
         DataTree tree = loop.view().tree();
-        order.check(
-                "the values that it publishes",
-                bytes,
-                loop.away(() -> ClientValues.fault(tree, request.request())),
-                fault -> {
-                    if (fault != null) {
-                        loop.warn("format", connection.address + " publishes what is refused: " + fault);
-                    }
-                    order.add(xid, fault == null ? request : MALFORMED_VALUE, bytes, fault == null);
-                });
+        order.check("the values that it publishes", bytes, loop.validate(tree, request.request()), fault -> {
+            if (fault != null) {
+                loop.warn("format", connection.address + " publishes what is refused: " + fault);
+            }
+            order.add(xid, fault == null ? request : MALFORMED_VALUE, bytes, fault == null);
+        });
     }
 
     private ClientRequest resolved(ClientRequest request) {

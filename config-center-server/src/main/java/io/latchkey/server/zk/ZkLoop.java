@@ -10,6 +10,7 @@ import io.latchkey.server.access.Proof;
 import io.latchkey.server.access.Provenance;
 import io.latchkey.server.access.Target;
 import io.latchkey.server.access.TlsFault;
+import io.latchkey.server.config.ClientValues;
 import io.latchkey.server.follow.FeedHub;
 import io.latchkey.server.follow.GrayReleases;
 import io.latchkey.server.follow.SubscriptionCharge;
@@ -177,6 +178,11 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
     /** Does what may take long on another thread; the future completes on the loop. */
     <T extends @Nullable Object> Future<T> away(Callable<T> work) {
         return context.executeBlocking(work, false);
+    }
+
+    /** See {@link ClientValues#validate}. */
+    Future<@Nullable String> validate(DataTree tree, Request request) {
+        return ClientValues.validate(vertx, tree, request);
     }
 
     void resetClients() {

@@ -8,6 +8,7 @@ import io.latchkey.server.loop.Attention;
 import io.latchkey.server.loop.MemoryBudget;
 import io.latchkey.server.loop.MemoryLedger;
 import io.latchkey.server.loop.WallClock;
+import io.latchkey.server.loop.WorkerPool;
 import io.latchkey.server.ops.ClientFigures;
 import io.latchkey.server.ops.EnsembleMembers;
 import io.latchkey.server.ops.FourLetterWords;
@@ -534,7 +535,7 @@ public final class ZkServer {
 
         @Override
         public <T> Future<T> aside(Callable<T> work) {
-            return view.onThisLoop(vertx.executeBlocking(work, false));
+            return view.onThisLoop(WorkerPool.MONITORING.run(vertx, work));
         }
 
         /** As ZooKeeper tells of a port that is not there. */

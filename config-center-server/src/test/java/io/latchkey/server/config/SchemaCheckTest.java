@@ -22,7 +22,7 @@ class SchemaCheckTest {
             """);
 
     private static @Nullable SyntaxFault fault(ValueFormat format, String text) {
-        return CheckedWrite.SchemaCheck.fault(SCHEMA, format, text.getBytes(UTF_8));
+        return new SchemaCheck().fault(SCHEMA, format, text.getBytes(UTF_8));
     }
 
     private static void wrong(ValueFormat format, String text, String path, String why) {
@@ -86,7 +86,7 @@ class SchemaCheckTest {
     }
 
     private static boolean fits(String schema, ValueFormat format, String text) {
-        return CheckedWrite.SchemaCheck.fault(new JsonObject(schema), format, text.getBytes(UTF_8)) == null;
+        return new SchemaCheck().fault(new JsonObject(schema), format, text.getBytes(UTF_8)) == null;
     }
 
     @Test

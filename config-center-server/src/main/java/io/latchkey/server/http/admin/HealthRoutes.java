@@ -17,6 +17,7 @@ import io.latchkey.server.http.request.Visitor;
 import io.latchkey.server.lock.Deadlocks.Deadlock;
 import io.latchkey.server.loop.Attention;
 import io.latchkey.server.loop.MemoryAccount;
+import io.latchkey.server.loop.WorkerPool;
 import io.latchkey.server.ops.AdminCommands;
 import io.latchkey.server.ops.ClusterView;
 import io.latchkey.server.ops.MetricText;
@@ -39,6 +40,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -66,6 +68,7 @@ public final class HealthRoutes {
 
     private static final List<Target> ALL_PATHS = List.of(Target.namespace(""), Target.lock(""), Target.path("/"));
 
+    private final ReentrantLock lock = new ReentrantLock();
     private final HttpLoop loop;
     private @Nullable ServerMeters meters;
 
@@ -194,9 +197,8 @@ public final class HealthRoutes {
                 .figures()
                 .seen(request.visitor()::reads)
                 .write(text, loop.locks().deadlocks());
-        request.answer(request.context()
-                .vertx()
-                .executeBlocking(() -> text + meters().text())
+        request.answer(WorkerPool.MONITORING
+                .run(request.context().vertx(), () -> text + meters().text())
                 .map(all -> new Reply(200, Map.of("Content-Type", MetricText.CONTENT_TYPE), Buffer.buffer(all))));
     }
 
@@ -239,14 +241,19 @@ public final class HealthRoutes {
         return new TreeMap<>(Map.of("config_namespace", name, "namespace", name));
     }
 
-    /** Made when somebody first asks, as it takes its time. By one thread at a time: those of a loop take turns. */
+    /** Created on first use, because that is slow. */
     private ServerMeters meters() {
-        ServerMeters made = meters;
-        if (made == null) {
-            made = new ServerMeters(loop.engine());
-            meters = made;
+        lock.lock();
+        try {
+            ServerMeters made = meters;
+            if (made == null) {
+                made = new ServerMeters(loop.engine());
+                meters = made;
+            }
+            return made;
+        } finally {
+            lock.unlock();
         }
-        return made;
     }
 
     private void live(ApiRequest request) {

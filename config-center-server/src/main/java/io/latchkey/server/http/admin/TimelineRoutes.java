@@ -19,6 +19,7 @@ import io.latchkey.server.http.request.Visitor;
 import io.latchkey.server.lock.ForcedReleases;
 import io.latchkey.server.lock.ForcedReleases.ForcedRelease;
 import io.latchkey.server.lock.LockInspection;
+import io.latchkey.server.loop.WorkerPool;
 import io.latchkey.server.ops.ClusterEvents;
 import io.latchkey.server.ops.ClusterEvents.ClusterEvent;
 import io.latchkey.server.ops.ClusterPast;
@@ -176,7 +177,7 @@ public final class TimelineRoutes {
         String action = request.query("action");
         String target = request.query("target");
         String key = request.query(ApiRequest.KEY);
-        loop.survey(request, tree -> {
+        loop.survey(request, WorkerPool.AUDIT, tree -> {
             JsonArray records = Json.array(
                     AuditTrail.newest(
                             tree,

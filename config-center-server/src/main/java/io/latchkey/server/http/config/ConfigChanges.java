@@ -60,30 +60,35 @@ record ConfigChanges(HttpLoop loop) {
 
     /** The same for new values, which are looked at before. Ways back go without this: what was live can come back. */
     Future<Reply> publish(ApiRequest request, ConfigWrite write, Note note, Function<ConfigWriter.Done, Reply> answer) {
-        return checked(request, new CheckedWrite(write, asked(request), mayTakeLong(request, write)), note, answer);
+        return checked(
+                request,
+                new CheckedWrite(write, request.namespace(), asked(request), mayTakeLong(request, write)),
+                note,
+                answer);
     }
 
     /** Plans the change and looks at its values, but changes nothing. */
     Future<Reply> rehearse(ApiRequest request, ConfigWrite write, JsonObject answer) {
         loop.serving();
-        CheckedWrite checked = new CheckedWrite(write, asked(request), true);
+        CheckedWrite checked = new CheckedWrite(write, request.namespace(), asked(request), true);
         ConfigTree center = new ConfigTree(loop.view().tree());
-        return request.context()
-                .vertx()
-                .executeBlocking(() -> checked.plan(center), false)
-                .map(plan -> {
-                    boolean isApproved = plan.mark() != null && plan.mark().reviewed();
-                    boolean needed = !plan.requests().isEmpty()
-                            && !isApproved
-                            && NamespaceSettings.reviewedFor(center.tree(), request.namespace()) != null;
-                    return warning(Reply.ok(needed ? answer.put("reviewNeeded", true) : answer), checked.findings());
-                });
+        return checked.planInBackground(request.context().vertx(), center).map(plan -> {
+            boolean isApproved = plan.mark() != null && plan.mark().reviewed();
+            boolean needed = !plan.requests().isEmpty()
+                    && !isApproved
+                    && NamespaceSettings.reviewedFor(center.tree(), request.namespace()) != null;
+            return warning(Reply.ok(needed ? answer.put("reviewNeeded", true) : answer), checked.findings());
+        });
     }
 
     /** Drafts may be unfinished, so they are never refused; the answer tells what is wrong. */
     Future<Reply> propose(
             ApiRequest request, DraftWrite.Save write, Note note, Function<ConfigWriter.Done, Reply> answer) {
-        return checked(request, new CheckedWrite(write, CheckLevel.WARN, mayTakeLong(request, write)), note, answer);
+        return checked(
+                request,
+                new CheckedWrite(write, request.namespace(), CheckLevel.WARN, mayTakeLong(request, write)),
+                note,
+                answer);
     }
 
     private Future<Reply> checked(

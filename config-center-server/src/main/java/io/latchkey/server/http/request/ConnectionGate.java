@@ -7,6 +7,7 @@ import io.netty.channel.WriteBufferWaterMark;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
@@ -24,6 +25,7 @@ public final class ConnectionGate implements Predicate<Channel> {
 
     private static final WriteBufferWaterMark WATER_MARK = new WriteBufferWaterMark(8 << 10, 16 << 10);
 
+    private final ReentrantLock lock = new ReentrantLock();
     private final QuietLog refusals = new QuietLog(ConnectionGate.class);
     private final AtomicInteger open = new AtomicInteger();
     private final Set<ConnectionSlot> reserve = new LinkedHashSet<>();
@@ -71,16 +73,21 @@ public final class ConnectionGate implements Predicate<Channel> {
     }
 
     /** Makes the connection a regular one if the limits allow it. */
-    synchronized boolean tryAdmit(ConnectionSlot slot) {
-        if (open.get() >= max
-                || !hasDescriptors.getAsBoolean()
-                || !server.ledger().httpClients.tryCharge(bytes)) {
-            return false;
+    boolean tryAdmit(ConnectionSlot slot) {
+        lock.lock();
+        try {
+            if (open.get() >= max
+                    || !hasDescriptors.getAsBoolean()
+                    || !server.ledger().httpClients.tryCharge(bytes)) {
+                return false;
+            }
+            open.incrementAndGet();
+            reserve.remove(slot);
+            slot.regular = true;
+            return true;
+        } finally {
+            lock.unlock();
         }
-        open.incrementAndGet();
-        reserve.remove(slot);
-        slot.regular = true;
-        return true;
     }
 
     private void warn(Channel accepted) {
@@ -91,24 +98,34 @@ public final class ConnectionGate implements Predicate<Channel> {
         server.attention().happens("connections to " + port, refusal);
     }
 
-    private synchronized void enterReserve(ConnectionSlot slot) {
-        if (reserve.size() >= (hasDescriptors.getAsBoolean() ? RESERVE : SMALL_RESERVE)) {
-            ConnectionSlot oldest = reserve.stream()
-                    .filter(each -> !each.serving)
-                    .findFirst()
-                    .orElse(reserve.iterator().next());
-            reserve.remove(oldest);
-            oldest.close();
+    private void enterReserve(ConnectionSlot slot) {
+        lock.lock();
+        try {
+            if (reserve.size() >= (hasDescriptors.getAsBoolean() ? RESERVE : SMALL_RESERVE)) {
+                ConnectionSlot oldest = reserve.stream()
+                        .filter(each -> !each.serving)
+                        .findFirst()
+                        .orElse(reserve.iterator().next());
+                reserve.remove(oldest);
+                oldest.close();
+            }
+            reserve.add(slot);
+        } finally {
+            lock.unlock();
         }
-        reserve.add(slot);
     }
 
-    private synchronized void leave(ConnectionSlot slot) {
-        slot.release();
-        reserve.remove(slot);
-        if (slot.regular) {
-            open.decrementAndGet();
-            server.ledger().httpClients.release(bytes);
+    private void leave(ConnectionSlot slot) {
+        lock.lock();
+        try {
+            slot.release();
+            reserve.remove(slot);
+            if (slot.regular) {
+                open.decrementAndGet();
+                server.ledger().httpClients.release(bytes);
+            }
+        } finally {
+            lock.unlock();
         }
     }
 }

@@ -9,6 +9,7 @@ import io.latchkey.server.access.Target;
 import io.latchkey.server.config.KeyIndex;
 import io.latchkey.server.lock.LockWatch;
 import io.latchkey.server.loop.WallClock;
+import io.latchkey.server.loop.WorkerPool;
 import io.latchkey.server.ops.ClusterView;
 import io.latchkey.server.ops.Feature;
 import io.latchkey.server.view.LoopView;
@@ -115,6 +116,14 @@ public record HttpLoop(
         request.answer(tree(request).compose(tree -> {
             reads.show(tree.zxid());
             return request.context().vertx().executeBlocking(() -> reading.apply(tree), false);
+        }));
+    }
+
+    /** Like {@link #survey(ApiRequest, Function)}, but on a pool that other requests cannot occupy. */
+    public void survey(ApiRequest request, WorkerPool pool, Function<DataTree, Reply> reading) {
+        request.answer(tree(request).compose(tree -> {
+            reads.show(tree.zxid());
+            return pool.run(request.context().vertx(), () -> reading.apply(tree));
         }));
     }
 

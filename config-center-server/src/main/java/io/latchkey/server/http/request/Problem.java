@@ -68,7 +68,7 @@ public final class Problem extends RuntimeException {
                     "The server takes no writes now",
                     "its disk is nearly full; nothing was changed: free space there, or ask another server");
         } else if (failure instanceof Overloaded) {
-            return overloaded("too many writes are under way; nothing was changed: try again a little later");
+            return overloaded(failure.getMessage() + "; nothing was changed, so retry later");
         } else if (failure instanceof TimeoutException) {
             return writing
                     ? outcomeUnknown()

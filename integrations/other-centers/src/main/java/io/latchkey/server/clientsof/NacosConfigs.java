@@ -134,7 +134,7 @@ record NacosConfigs(Contents contents, HttpLoop loop) {
         return write(
                 visitor,
                 new TypedWrite(
-                        new CheckedWrite(new Edit(key, value, condition), null, true),
+                        new CheckedWrite(new Edit(key, value, condition), key.namespace(), null, true),
                         key,
                         type == null || type == ValueFormat.TEXT ? ValueFormat.ANY : type));
     }
