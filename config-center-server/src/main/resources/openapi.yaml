@@ -1306,6 +1306,97 @@ paths:
         "204": {description: It has ended}
         "401": {$ref: "#/components/responses/AdminKeyRequired"}
         default: {$ref: "#/components/responses/Problem"}
+  /api/v1/memory:
+    get:
+      tags: [cluster]
+      operationId: getMemory
+      summary: Show what uses the memory of this server
+      responses:
+        "200":
+          description: The memory usage, in bytes. Lists contain the 100 largest entries that the caller may see.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [serverId, heapBytes, dataBytes, dataBytesMax, namespaces, znodes, accounts]
+                properties:
+                  serverId: {type: integer}
+                  heapBytes: {type: integer, format: int64}
+                  dataBytes: {type: integer, format: int64, description: All replicated data}
+                  dataBytesMax: {type: integer, format: int64, description: The data limit of the cluster}
+                  namespaceBytes: {type: integer, format: int64, description: The part of the data that belongs to namespaces}
+                  sessionScopedBytes: {type: integer, format: int64, description: "The part of the data in sessions, locks and other ephemeral znodes"}
+                  namespaces:
+                    type: array
+                    items:
+                      type: object
+                      properties:
+                        namespace: {type: string}
+                        bytes: {type: integer, format: int64, description: The sum of the following parts}
+                        currentBytes: {type: integer, format: int64}
+                        oldVersionBytes: {type: integer, format: int64}
+                        deletedBytes: {type: integer, format: int64}
+                        draftBytes: {type: integer, format: int64}
+                        grayBytes: {type: integer, format: int64}
+                        percentOfLimit: {type: integer}
+                  znodes:
+                    type: array
+                    description: Top-level znodes with their descendants, excluding namespaces
+                    items:
+                      type: object
+                      properties:
+                        path: {type: string}
+                        bytes: {type: integer, format: int64}
+                  accounts:
+                    type: array
+                    description: Memory that the clients of this server use in addition to the data
+                    items:
+                      type: object
+                      properties:
+                        account: {type: string}
+                        purpose: {type: string}
+                        bytes: {type: integer, format: int64}
+                        bytesMax: {type: integer, format: int64}
+                        rejections: {type: integer, format: int64, description: Requests rejected and connections closed since the server started}
+        default: {$ref: "#/components/responses/Problem"}
+  /api/v1/memory/free:
+    post:
+      tags: [cluster]
+      operationId: freeMemory
+      summary: Permanently purge deleted keys, and optionally old versions
+      description: >-
+        Purged keys and versions cannot be restored. Current values, drafts and gray releases are not changed. The purge can span
+        several transactions; if it is interrupted, send the request again. It requires permission to administer the namespace,
+        or all namespaces.
+      security: [{adminKey: []}, {}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              properties:
+                namespace: {type: string, description: "Default: all namespaces"}
+                oldVersions: {type: boolean, default: false, description: Also purge old versions of existing keys and old release records}
+                dryRun: {type: boolean, default: false, description: Only report what would be freed}
+      responses:
+        "200":
+          description: The purge is complete
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [dryRun, freedBytes, deletedBytes, oldVersionBytes, dataBytes, dataBytesMax]
+                properties:
+                  dryRun: {type: boolean}
+                  freedBytes: {type: integer, format: int64}
+                  deletedBytes: {type: integer, format: int64, description: Memory of deleted keys before the purge}
+                  oldVersionBytes: {type: integer, format: int64, description: Memory of old versions before the purge}
+                  dataBytes: {type: integer, format: int64, description: All replicated data after the purge}
+                  dataBytesMax: {type: integer, format: int64}
+        "401": {$ref: "#/components/responses/AdminKeyRequired"}
+        default: {$ref: "#/components/responses/Problem"}
   /api/v1/locks:
     get:
       tags: [cluster]

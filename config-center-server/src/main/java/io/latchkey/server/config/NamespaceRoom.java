@@ -123,6 +123,6 @@ public record NamespaceRoom(long bytesMax) {
 
     private static String advice(String namespace) {
         return "Delete keys or drafts, purge history with 'latchkey memory free " + namespace
-                + "', or raise the limit with 'latchkey namespace " + namespace + " --bytes N'";
+                + " --old-versions', or raise the limit with 'latchkey namespace " + namespace + " --bytes N'";
     }
 }

@@ -10,6 +10,7 @@ import io.latchkey.server.http.admin.BackupRoutes;
 import io.latchkey.server.http.admin.ClusterRoutes;
 import io.latchkey.server.http.admin.HealthRoutes;
 import io.latchkey.server.http.admin.MemberRoutes;
+import io.latchkey.server.http.admin.MemoryRoutes;
 import io.latchkey.server.http.admin.ProviderRoutes;
 import io.latchkey.server.http.admin.SignInRoutes;
 import io.latchkey.server.http.admin.TimelineRoutes;
@@ -100,6 +101,7 @@ final class ApiRouter {
         List<Endpoint> endpoints = new ArrayList<>();
         endpoints.addAll(new HealthRoutes(loop).endpoints());
         endpoints.addAll(new ClusterRoutes(loop).endpoints());
+        endpoints.addAll(new MemoryRoutes(loop).endpoints());
         endpoints.addAll(new TreeRoutes(loop).endpoints());
         endpoints.addAll(new TimelineRoutes(loop).endpoints());
         endpoints.addAll(new BackupRoutes(loop).endpoints());

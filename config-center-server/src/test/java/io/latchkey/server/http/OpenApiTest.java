@@ -280,7 +280,8 @@ class OpenApiTest {
         fits("get", "/api/v1/locks/deadlocks", server.get("/api/v1/locks/deadlocks"));
         leasesFit();
         releasesFit();
-        for (String plain : List.of("cluster", "sessions", "locks", "tree")) {
+        fits("post", "/api/v1/memory/free", server.post("/api/v1/memory/free", new JsonObject().put("dryRun", true)));
+        for (String plain : List.of("cluster", "memory", "sessions", "locks", "tree")) {
             fits("get", "/api/v1/" + plain, server.get("/api/v1/" + plain));
         }
         for (String health : List.of("/livez", "/readyz", "/healthz")) {

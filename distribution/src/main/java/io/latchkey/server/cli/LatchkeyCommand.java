@@ -10,6 +10,7 @@ import io.latchkey.server.cli.access.UsersCommand;
 import io.latchkey.server.cli.cluster.BackupCommand;
 import io.latchkey.server.cli.cluster.LeaderCommand;
 import io.latchkey.server.cli.cluster.MembersCommand;
+import io.latchkey.server.cli.cluster.MemoryCommand;
 import io.latchkey.server.cli.cluster.StatusCommand;
 import io.latchkey.server.cli.command.CliFailure;
 import io.latchkey.server.cli.command.ClientCommand;
@@ -183,6 +184,7 @@ public final class LatchkeyCommand implements ClientCommand.Program {
         commands.put("locks", LocksCommand::new);
         commands.put("elect", ElectCommand::new);
         commands.put("status", StatusCommand::new);
+        commands.put("memory", MemoryCommand::new);
         commands.put("members", MembersCommand::new);
         commands.put("leader", LeaderCommand::new);
         commands.put("login", LoginCommand::new);

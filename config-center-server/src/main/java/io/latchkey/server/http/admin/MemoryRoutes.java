@@ -1,0 +1,217 @@
+package io.latchkey.server.http.admin;
+
+import static io.vertx.core.http.HttpMethod.GET;
+import static io.vertx.core.http.HttpMethod.POST;
+
+import io.latchkey.protocol.ZPath;
+import io.latchkey.server.access.AuditLog;
+import io.latchkey.server.access.Target;
+import io.latchkey.server.access.Verb;
+import io.latchkey.server.config.ConfigKey;
+import io.latchkey.server.config.ConfigWriter;
+import io.latchkey.server.config.HistoryPurge;
+import io.latchkey.server.config.NamespaceMemory;
+import io.latchkey.server.config.NamespaceRoom;
+import io.latchkey.server.http.request.ApiRequest;
+import io.latchkey.server.http.request.BodyFields;
+import io.latchkey.server.http.request.Endpoint;
+import io.latchkey.server.http.request.HttpLoop;
+import io.latchkey.server.http.request.Json;
+import io.latchkey.server.http.request.Need;
+import io.latchkey.server.http.request.Problem;
+import io.latchkey.server.http.request.Reply;
+import io.latchkey.server.http.request.Visitor;
+import io.latchkey.server.loop.MemoryAccount;
+import io.latchkey.zab.tree.DataTree;
+import io.latchkey.zab.tree.NamespaceUse;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.List;
+import java.util.Objects;
+import java.util.PriorityQueue;
+import java.util.Set;
+
+/** Shows what uses the memory of a server, and frees the memory of deleted keys and old versions. */
+public record MemoryRoutes(HttpLoop loop) {
+    private static final String MEMORY = "/api/v1/memory";
+    private static final Set<String> FREE_FIELDS = Set.of("namespace", "oldVersions", "dryRun");
+
+    /** The number of namespaces and of znode trees that are listed, largest first. */
+    private static final int LISTED_MAX = 100;
+
+    public List<Endpoint> endpoints() {
+        return List.of(
+                Endpoint.of(GET, MEMORY, Need.ensemble(Verb.READ), this::show).asEssential(),
+                Endpoint.of(POST, MEMORY + "/free", Need.inside(Verb.ADMINISTER), this::free)
+                        .forAdministrators()
+                        .asEssential());
+    }
+
+    private void show(ApiRequest request) {
+        Visitor visitor = request.visitor();
+        loop.survey(request, tree -> {
+            long limit = loop.cluster().dataBytesMax(tree);
+            long inNamespaces = tree.namespaceUses().values().stream()
+                    .mapToLong(NamespaceUse::memoryBytes)
+                    .sum();
+            return Reply.ok(new JsonObject()
+                    .put("serverId", loop.engine().status().state().serverId())
+                    .put("heapBytes", loop.cluster().status().room().budget().heapBytes())
+                    .put("dataBytes", tree.memoryBytes())
+                    .put("dataBytesMax", limit)
+                    .put("namespaceBytes", inNamespaces)
+                    .put("sessionScopedBytes", tree.sessionScopedBytes())
+                    .put("namespaces", namespaces(tree, visitor, NamespaceRoom.of(limit)))
+                    .put("znodes", znodes(tree, visitor))
+                    .put("accounts", Json.array(loop.dependencies().ledger().accounts(), MemoryRoutes::json)));
+        });
+    }
+
+    private static JsonArray namespaces(DataTree tree, Visitor visitor, NamespaceRoom room) {
+        JsonArray listed = new JsonArray();
+        tree.namespaceUses().keySet().stream()
+                .filter(name -> visitor.seesSomeOf(Target.namespace(name)))
+                .sorted(Comparator.comparingLong(
+                                (String name) -> -tree.namespaceUse(name).memoryBytes())
+                        .thenComparing(Comparator.naturalOrder()))
+                .limit(LISTED_MAX)
+                .forEach(name -> {
+                    NamespaceMemory memory = NamespaceMemory.of(tree, name);
+                    listed.add(new JsonObject()
+                            .put("namespace", name)
+                            .put("bytes", memory.total())
+                            .put("percentOfLimit", (long) (100 * room.used(tree, name)))
+                            .put("currentBytes", memory.current())
+                            .put("oldVersionBytes", memory.oldVersions())
+                            .put("deletedBytes", memory.deleted())
+                            .put("draftBytes", memory.drafts())
+                            .put("grayBytes", memory.grayReleases()));
+                });
+        return listed;
+    }
+
+    /** The top-level znodes, without what is charged to namespaces. */
+    private static JsonArray znodes(DataTree tree, Visitor visitor) {
+        record Use(String path, long bytes) {}
+        long inNamespaces = tree.namespaceUses().values().stream()
+                .mapToLong(NamespaceUse::memoryBytes)
+                .sum();
+        long system =
+                NamespaceMemory.bytes(tree, ConfigKey.ROOT) + NamespaceMemory.bytes(tree, "/latchkey") - inNamespaces;
+        Comparator<Use> bySize = Comparator.comparingLong(Use::bytes).thenComparing(Use::path);
+        PriorityQueue<Use> largest = new PriorityQueue<>(bySize);
+        for (String name : Objects.requireNonNull(tree.node(ZPath.ROOT)).childNames()) {
+            String path = ZPath.ROOT + name;
+            if (!path.equals(ConfigKey.ROOT) && visitor.reads(path)) {
+                largest.add(new Use(path, path.equals("/latchkey") ? system : NamespaceMemory.bytes(tree, path)));
+            }
+            if (largest.size() > LISTED_MAX) {
+                largest.remove();
+            }
+        }
+        return Json.array(
+                largest.stream().sorted(bySize.reversed()).toList(),
+                use -> new JsonObject().put("path", use.path()).put("bytes", use.bytes()));
+    }
+
+    private static JsonObject json(MemoryAccount account) {
+        return new JsonObject()
+                .put("account", account.name())
+                .put("purpose", account.purpose())
+                .put("bytes", account.used())
+                .put("bytesMax", account.limit())
+                .put("rejections", account.rejections());
+    }
+
+    private void free(ApiRequest request) {
+        JsonObject body = BodyFields.of(request, FREE_FIELDS);
+        boolean all = !body.containsKey("namespace");
+        String namespace = all ? "" : BodyFields.text(body, "namespace");
+        String problem = all ? null : ConfigKey.namespaceProblem(namespace);
+        if (problem != null) {
+            throw Problem.badName("'" + namespace + "' is not a valid namespace name: " + problem);
+        }
+        boolean oldVersions = BodyFields.isTrue(body, "oldVersions");
+        boolean dryRun = BodyFields.isTrue(body, "dryRun");
+        request.require(Verb.ADMINISTER, Target.namespace(namespace));
+        loop.serving();
+        Vertx vertx = request.context().vertx();
+        request.answer(loop.timed(loop.view().sync())
+                .compose(tree -> {
+                    if (!all && !tree.namespaceUses().containsKey(namespace)) {
+                        throw Problem.notFound("nothing is stored for namespace '" + namespace + "'");
+                    }
+                    Collection<String> names = all ? tree.namespaceUses().keySet() : List.of(namespace);
+                    return vertx.executeBlocking(() -> Purgeable.of(tree, names, oldVersions), false);
+                })
+                .compose(found -> dryRun || found.namespaces().isEmpty()
+                        ? Future.succeededFuture(found)
+                        : purge(request.visitor(), all ? "all namespaces" : "config:" + namespace, found, oldVersions)
+                                .map(found))
+                .map(found -> Reply.ok(new JsonObject()
+                        .put("dryRun", dryRun)
+                        .put("freedBytes", found.deletedBytes() + (oldVersions ? found.oldVersionBytes() : 0))
+                        .put("deletedBytes", found.deletedBytes())
+                        .put("oldVersionBytes", found.oldVersionBytes())
+                        .put("dataBytes", loop.view().tree().memoryBytes())
+                        .put(
+                                "dataBytesMax",
+                                loop.cluster().dataBytesMax(loop.view().tree())))));
+    }
+
+    /** @param namespaces those that have something to purge */
+    private record Purgeable(List<String> namespaces, long deletedBytes, long oldVersionBytes) {
+        static Purgeable of(DataTree tree, Collection<String> names, boolean oldVersions) {
+            List<String> namespaces = new ArrayList<>();
+            long deleted = 0;
+            long old = 0;
+            for (String name : names) {
+                NamespaceMemory memory = NamespaceMemory.of(tree, name);
+                deleted += memory.deleted();
+                old += memory.oldVersions();
+                if (memory.deleted() > 0 || (oldVersions && memory.oldVersions() > 0)) {
+                    namespaces.add(name);
+                }
+            }
+            return new Purgeable(namespaces, deleted, old);
+        }
+    }
+
+    private Future<Void> purge(Visitor visitor, String target, Purgeable found, boolean oldVersions) {
+        String action = oldVersions ? "purge history" : "purge deleted keys";
+        Promise<Void> done = Promise.promise();
+        Deque<String> remaining = new ArrayDeque<>(found.namespaces());
+        AuditLog.add(loop.view(), visitor.provenance(), action, target, "begun")
+                .onSuccess(recorded -> purgeNext(visitor, remaining, oldVersions, done))
+                .onFailure(done::fail);
+        return done.future()
+                .onSuccess(purged -> AuditLog.add(loop.view(), visitor.provenance(), action, target, "done"));
+    }
+
+    /** Runs one transaction at a time, so that other writes are not delayed. */
+    private void purgeNext(Visitor visitor, Deque<String> remaining, boolean oldVersions, Promise<Void> done) {
+        String namespace = remaining.peek();
+        if (namespace == null) {
+            done.complete();
+            return;
+        }
+        loop.timed(new ConfigWriter(loop.view())
+                        .perform(new HistoryPurge(namespace, oldVersions), null, visitor.caller()))
+                .onFailure(done::fail)
+                .onSuccess(step -> {
+                    loop.reads().show(step.after().tree().zxid());
+                    if (step.after().tree().zxid() == step.before().tree().zxid()) {
+                        remaining.remove();
+                    }
+                    purgeNext(visitor, remaining, oldVersions, done);
+                });
+    }
+}
