@@ -84,11 +84,20 @@ public record NamespaceRoom(long bytesMax) {
         return content ? DataTree.namespaceOf(path) : null;
     }
 
-    /** The memory limit of the namespace, in bytes. */
-    public long memoryBytesMax(DataTree tree, String namespace) {
-        long explicit = Math.max(
+    /** Whether a byte limit is set in the settings of the namespace or by a quota. */
+    public static boolean hasExplicitLimit(DataTree tree, String namespace) {
+        return explicitLimit(tree, namespace) > 0;
+    }
+
+    private static long explicitLimit(DataTree tree, String namespace) {
+        return Math.max(
                 NamespaceSettings.of(tree, namespace).bytes(),
                 QuotaRule.bytesLimit(tree, ConfigKey.namespacePath(namespace)));
+    }
+
+    /** The memory limit of the namespace, in bytes. */
+    public long memoryBytesMax(DataTree tree, String namespace) {
+        long explicit = explicitLimit(tree, namespace);
         return Math.max(bytesMax, Math.min(explicit, Long.MAX_VALUE / MEMORY_PER_VALUE_BYTE) * MEMORY_PER_VALUE_BYTE);
     }
 

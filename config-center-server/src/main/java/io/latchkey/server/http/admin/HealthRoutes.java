@@ -229,10 +229,12 @@ public final class HealthRoutes {
         uses.forEach((name, use) -> text.sample(BYTES, namespaceLabels(name), use.bytes()));
         text.head(
                 MEMORY,
-                "Fraction of its limit that a namespace uses, including history, drafts and gray releases.",
+                "What a namespace without a limit of its own takes of the memory that it may take; 1 is all of it.",
                 "gauge");
         for (String name : uses.keySet()) {
-            text.sample(MEMORY, namespaceLabels(name), room.used(tree, name));
+            if (!NamespaceRoom.hasExplicitLimit(tree, name)) {
+                text.sample(MEMORY, namespaceLabels(name), room.used(tree, name));
+            }
         }
     }
 
