@@ -34,6 +34,14 @@ class CoordinationOnLatchkeyTest {
     }
 
     @Nested
+    class LockViews extends LockViewTest {
+        @Override
+        Bench bench(Path home) {
+            return extended();
+        }
+    }
+
+    @Nested
     class Groups extends GroupTest {
         @Override
         Bench bench(Path home) {

@@ -226,6 +226,18 @@ class SamplesIT {
     }
 
     @Test
+    void the_leader_latch_runs_its_job_once_it_leads() throws Exception {
+        try (LeaderElection first = client.election("samples/scheduler")) {
+            Waiting.get(first.campaign());
+            try (Program second = sample("leader-latch", "leader-latch")) {
+                second.awaitSaid("standing by");
+                Waiting.get(first.closeAsync());
+                second.awaitSaid("running the job");
+            }
+        }
+    }
+
+    @Test
     void the_next_candidate_leads_when_the_leader_goes() throws Exception {
         try (LeaderElection first = client.election("samples/captain")) {
             Waiting.get(first.campaign());

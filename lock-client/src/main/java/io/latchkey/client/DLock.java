@@ -6,109 +6,125 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.locks.Lock;
 
 /**
- * A fair lock, shared by everybody who uses the same name, and granted in the order of asking. Safe for use by several
- * threads. A lock that is held or waited for needs no thread inside the library.
+ * A distributed lock that is shared by all clients that use the same name and is granted in FIFO order. Thread-safe.
+ * Holding or waiting for a lock occupies no library thread.
  *
- * <p>It is not reentrant: whoever asks again waits for the first lease, also the same thread. {@link LockLease#reenter}
- * shares a hold, and {@link #asLock} is reentrant for its thread.
+ * <p>The lock is not reentrant: a second request waits for the first lease, even on the same thread. Use
+ * {@link #asLock} or {@link LockLease#reenter} for reentrancy.
  *
  * <p>Blocking methods must not be called on the client's event loop.
  */
 public interface DLock {
 
-    /** The name. */
+    /** Returns the name of the lock. */
     String name();
 
     /**
-     * Waits for the lock as long as it takes, but waits for a connection at most {@link ClientOptions#requestTimeout}.
-     * A place in the queue, once taken, is kept as long as the session lives.
+     * Acquires the lock, blocking until it is granted. A waiter keeps its position while its session is alive.
      *
-     * <p>A thread that seems to wait for itself is told so after 10 s: it is still in the method in which it took this
-     * lock, and no other thread has used that lease since.
-     *
-     * @throws LockUnavailableException when the lock can't be had, for a reason other than somebody else holding it
-     * @throws InterruptedException     when interrupted; the queue entry is withdrawn
+     * @return the lease, which carries the fencing token; close it to release the lock
+     * @throws LockUnavailableException if the lock cannot be acquired for a reason other than contention: no server is
+     *     reachable within {@link ClientOptions#requestTimeout}, the session expires, or a self-deadlock is detected.
+     *     A self-deadlock is reported after 10 seconds if the thread is still in the method that acquired this lock and
+     *     no other thread has used that lease.
+     * @throws InterruptedException if the thread is interrupted; the request leaves the queue
      */
     LockLease acquire() throws InterruptedException;
 
     /**
-     * Takes the lock if it is free now, and does not join the queue otherwise.
+     * Acquires the lock if it is free, without joining the queue. Waits for the server's response while the client is
+     * connected, and about one second for a connection.
      *
-     * @return empty when somebody holds it
-     * @throws LockUnavailableException when no server answers in time
-     * @throws InterruptedException     when interrupted; nothing is held
+     * @return the lease, or empty if the lock is held
+     * @throws LockUnavailableException if no server responds
+     * @throws InterruptedException if the thread is interrupted; nothing is held
      */
     Optional<LockLease> tryAcquire() throws InterruptedException;
 
     /**
-     * Waits for the lock for some time. Returns in time even if no server answers.
+     * Acquires the lock, waiting at most {@code wait} for other holders. A free lock is acquired however short
+     * the wait is: the server's first response is awaited for at least five seconds, and a connection for one second.
      *
-     * @return empty when it was not granted in time
-     * @throws LockUnavailableException when there was no connection at the end of the time, or the session expired
-     * @throws InterruptedException     when interrupted; the queue entry is withdrawn
+     * @return the lease, or empty if the lock was not granted in time
+     * @throws LockUnavailableException if the client is disconnected when the wait elapses, or the session expires
+     * @throws InterruptedException if the thread is interrupted; the request leaves the queue
      */
     Optional<LockLease> tryAcquire(Duration wait) throws InterruptedException;
 
     /**
-     * Waits for the lock and holds it as the options say.
+     * Acquires the lock with the given options.
      *
-     * @return empty when it was not granted in time, never if the options set no time
-     * @throws LockUnavailableException as {@link #acquire} and {@link #tryAcquire(Duration)}
-     * @throws InterruptedException     when interrupted; the queue entry is withdrawn
+     * @return the lease, or empty if the options limit the wait and it elapsed
+     * @throws LockUnavailableException as for {@link #acquire} and {@link #tryAcquire(Duration)}
+     * @throws InterruptedException if the thread is interrupted; the request leaves the queue
      */
     Optional<LockLease> tryAcquire(AcquireOptions options) throws InterruptedException;
 
     /**
-     * Waits without blocking a thread. Cancelling the returned stage's future, or letting it fail as {@code orTimeout}
-     * does, withdraws the queue entry; a lock granted at that very moment is released again.
+     * Acquires the lock without blocking. Cancelling the returned future, or failing it as {@code orTimeout} does,
+     * removes the request from the queue and releases a lock that was granted concurrently.
      *
-     * @return completes on the client's executor, or fails with {@link LockUnavailableException}, or with
-     *     {@link java.util.concurrent.TimeoutException} when the wait is over
+     * @return a stage that completes on the client's executor. It fails with {@link LockUnavailableException}, or with
+     *     {@link java.util.concurrent.TimeoutException} if the wait elapses.
      */
     CompletionStage<LockLease> acquireAsync(AcquireOptions options);
 
-    /** Who holds the lock and who waits; as the connected server knows it. */
+    /** Reads the holders and waiters from the connected server. The result can be stale. */
     CompletionStage<LockInfo> inspectAsync();
 
     /**
-     * As {@link #inspectAsync}, but blocks.
+     * Blocking form of {@link #inspectAsync}.
      *
-     * @throws ServiceUnavailableException when no server answers in time
+     * @throws ServiceUnavailableException if no server responds in time
      */
     LockInfo inspect() throws InterruptedException;
 
     /**
-     * Asks whoever holds the lock to give it back, see {@link AcquireOptions#withRevocable}. The holder decides;
-     * nothing is taken away. A Curator client is asked too. It notices that only if it has called
-     * {@code makeRevocable}, and other clients can't know whether it has.
+     * Requests that the holder release the lock; see {@link AcquireOptions#withRevocable}. The holder decides whether
+     * to comply. A Curator holder notices the request only if it called {@code makeRevocable}.
      *
-     * @return completes with true if a holder was asked, and with false if nobody holds the lock, or if the holder uses
-     *         this library and is not revocable; or fails with {@link ServiceUnavailableException}
+     * @return a stage that completes with true if a holder was notified, or with false if the lock is free or its
+     *     holder uses this library and is not revocable. It fails with {@link ServiceUnavailableException}.
      */
     CompletionStage<Boolean> requestReleaseAsync();
 
     /**
-     * As {@link #requestReleaseAsync}, but blocks.
+     * Blocking form of {@link #requestReleaseAsync}.
      *
-     * @throws ServiceUnavailableException when no server answers in time
+     * @throws ServiceUnavailableException if no server responds in time
      */
     boolean requestRelease() throws InterruptedException;
 
     /**
-     * A view for code that needs a {@link Lock}. It is reentrant: each thread of this view has one hold. Keep the view:
-     * each call makes another one, which knows nothing of what was locked by this one. Conditions are not supported.
-     * {@link Lock#unlock} by another thread throws {@link IllegalMonitorStateException}. If the lease has been lost
-     * meanwhile, entering again and unlocking throw {@link LeaseLostException}.
+     * Returns a reentrant {@link Lock} view that is owned by the locking thread. All views of one lock from one client
+     * share the thread's hold count, so the view need not be kept. Conditions are not supported.
+     *
+     * <p>The last {@link Lock#unlock} waits for the server's confirmation like {@link LockLease#release}, but logs a
+     * warning instead of throwing if none arrives. Unlocking on a thread that does not hold the lock throws
+     * {@link IllegalMonitorStateException}. If the lock was lost, reentering and unlocking throw
+     * {@link LeaseLostException}.
      */
     Lock asLock();
 
     /**
-     * The same lock for those who wait through outages. Where waiting fails because no server answers or the session
-     * ends, this asks again, as long as there is time. {@link #tryAcquire()} asks for as long as
-     * {@link ClientOptions#requestTimeout}. The place in the queue is a new one then, at its end. It still fails when
-     * the servers refuse the sign-in, when a permission is missing, and when the client is closed.
+     * Returns whether the current thread holds this lock through {@link #asLock}. Leases belong to no thread and are
+     * not considered. Does not contact a server.
      *
-     * @throws UnsupportedOperationException if this is not an object of this library and does not know it
+     * <p>Returns false once the lock is lost. The thread can then skip {@code unlock()}: its next {@code lock()}
+     * acquires the lock again.
+     *
+     * @throws UnsupportedOperationException if a third-party implementation does not override this method
+     */
+    default boolean isHeldByCurrentThread() {
+        throw new UnsupportedOperationException(getClass() + " does not track the holding thread");
+    }
+
+    /**
+     * Returns the same lock with acquisition methods that retry, at the end of the queue, when no server responds or
+     * the session expires. Retries continue until the wait elapses, or for {@link ClientOptions#requestTimeout} if
+     * that is longer. Authentication failures, missing permissions and a closed client are not retried.
+     *
+     * @throws UnsupportedOperationException if a third-party implementation does not override this method
      */
     default DLock throughOutages() {
         throw new UnsupportedOperationException(getClass() + " does not wait through outages");

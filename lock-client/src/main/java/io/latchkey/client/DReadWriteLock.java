@@ -4,52 +4,50 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.locks.ReadWriteLock;
 
 /**
- * A lock that many readers hold together, or one writer alone. It is fair: a client waits only for those who asked
- * earlier. So a reader waits for the writers before it, and a writer for everybody before it. Curator's
- * {@code InterProcessReadWriteLock} on the same path is the same lock. Safe for use by several threads.
+ * A distributed lock that is held by any number of readers or by one writer. It is fair: a reader waits for earlier
+ * writers, and a writer waits for all earlier requests. Compatible with Curator's {@code InterProcessReadWriteLock} on
+ * the same path. Thread-safe.
  *
- * <p>A {@link LockClient#lock} of the same name stands in the same queue, as one more writer.
+ * <p>A {@link LockClient#lock} with the same name uses the same queue and acts as a writer.
  */
 public interface DReadWriteLock {
 
-    /** The name. */
+    /** Returns the name of the lock. */
     String name();
 
-    /** The lock that readers take. */
+    /** Returns the shared lock. */
     DLock readLock();
 
-    /** The lock that a writer takes. */
+    /** Returns the exclusive lock. */
     DLock writeLock();
 
     /**
-     * Turns the hold of a writer into that of a reader, in its place in the queue and in one transaction: readers right
-     * behind it get in, a writer behind it goes on waiting. All these readers may work at the same time, and the token
-     * stays that of the writer. So a token can't put their writes into an order: write only with the lease of a writer.
+     * Atomically converts a write lease to a read lease at the same queue position. Readers directly after it are
+     * admitted; later writers keep waiting. The fencing token is unchanged, so it cannot order the writes of these
+     * readers: write only under a write lease.
      *
-     * @param writer a lease of this object's {@link #writeLock}, valid and not {@link LockLease#reenter re-entered}. It
-     *               is invalid from this moment, even if the downgrade fails.
-     * @return completes with the reader's lease on the client's executor; if the future is cancelled or made to fail
-     *         before, the lease is given back. Fails with {@link LeaseLostException} when the hold was lost meanwhile,
-     *         with {@link ServiceUnavailableException} when the servers refuse it; then nothing is held.
-     * @throws IllegalArgumentException for any other lease
-     * @throws IllegalStateException    if the lease has been re-entered and the other lease is not closed
-     * @throws LeaseLostException       if the lease is not valid
+     * @param writer a valid lease of this {@link #writeLock} that is not {@link LockLease#reenter shared}. It becomes
+     *     invalid immediately, even if the downgrade fails.
+     * @return a stage that completes with the read lease on the client's executor; cancelling or failing it releases
+     *     the lease. It fails with {@link LeaseLostException} if the lock is lost concurrently, or with
+     *     {@link ServiceUnavailableException} if the servers reject the request; nothing is held in either case.
+     * @throws IllegalArgumentException if the lease is not a write lease of this lock
+     * @throws IllegalStateException if the lease is shared with another open lease
+     * @throws LeaseLostException if the lease is invalid
      */
     CompletionStage<LockLease> downgradeAsync(LockLease writer);
 
     /**
-     * As {@link #downgradeAsync}, but blocks.
+     * Blocking form of {@link #downgradeAsync}.
      *
-     * @throws InterruptedException when interrupted; nothing is held then
+     * @throws InterruptedException if the thread is interrupted; nothing is held
      */
     LockLease downgrade(LockLease writer) throws InterruptedException;
 
     /**
-     * A view for code that wants a {@link ReadWriteLock}: reentrant per thread of this view, without conditions. A
-     * thread that holds the write lock may take the read lock too, and then give the write lock back first: that is a
-     * downgrade. A thread that holds only the read lock must not ask for the write lock, since it would wait for
-     * itself: the call throws {@link IllegalStateException} at once. When the lease has been lost meanwhile, entering
-     * again and unlocking throw {@link LeaseLostException}.
+     * Returns a reentrant {@link ReadWriteLock} view made of the {@link DLock#asLock views} of both locks. To
+     * downgrade, acquire the read lock while holding the write lock, then unlock the write lock. Upgrading is not
+     * supported: requesting the write lock while holding only the read lock throws {@link IllegalStateException}.
      */
     ReadWriteLock asReadWriteLock();
 }

@@ -1,84 +1,119 @@
 package io.latchkey.client;
 
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 
 /**
- * One candidate in an election. Everybody who uses the same name takes part in the same election. The candidate that
- * has waited longest leads. Safe for use by several threads.
+ * One candidate in a leader election. All clients that use the same name take part in the same election, and the
+ * candidate that has waited longest leads. Thread-safe. {@link LeaderLatch} is a simpler interface to the same
+ * election.
+ *
+ * <p><b>A leader stops before its successor starts.</b> When a term ends voluntarily, through {@link #close},
+ * {@link Leadership#resign} or {@link LockClient#close}, the candidate invalidates the {@link Leadership}, interrupts
+ * {@link LeadershipListener#onElected}, invokes {@link LeadershipListener#onLost} and waits for both to return. It
+ * gives up leadership only then, or when the {@link #withStopTimeout stop timeout} elapses.
  */
 public interface LeaderElection extends AutoCloseable {
 
-    /** The state of this candidate. */
+    /** The default {@link #withStopTimeout stop timeout}: 10 seconds. */
+    Duration DEFAULT_STOP_TIMEOUT = Duration.ofSeconds(10);
+
+    /** The state of a candidate. */
     enum State {
-        /** Not a candidate. */
+        /** Not taking part. */
         IDLE,
-        /** In the queue, or trying to get there again. */
+        /** Queued, or about to rejoin the queue. */
         CANDIDATE,
-        /** Leads. */
+        /** Leading. */
         LEADER,
         /**
-         * The last attempt to join the queue failed, see {@link #failure}. After {@link #join} the candidate tries
-         * again after a moment, unless the client has been closed.
+         * The last attempt to join the queue failed; see {@link #failure}. After {@link #join}, the candidate retries
+         * within a second unless the client is closed.
          */
         FAILED,
         /** Closed. */
         CLOSED
     }
 
-    /** The name of the election. */
+    /** Returns the name of the election. */
     String name();
 
-    /** The state of this candidate. */
+    /** Returns the state of this candidate. */
     State state();
 
     /**
-     * Runs for one term. Cancelling the returned stage's future withdraws the candidate.
+     * Campaigns for one term. Cancelling the returned future withdraws the candidate. The library cannot interrupt
+     * work that is started this way; stop it in {@link Leadership#onLost}.
      *
-     * @return completes when elected, or fails with {@link LockUnavailableException}
-     * @throws IllegalStateException when this candidate is running already
+     * @return a stage that completes when elected, or fails with {@link LockUnavailableException}
+     * @throws IllegalStateException if this candidate is already taking part or is closed
      */
     CompletionStage<Leadership> campaign();
 
     /**
-     * Runs for term after term until closed: joins again after every loss, and after every failure with a pause.
+     * Campaigns until closed, rejoining the queue after every term and every failure.
      *
-     * @param listener is called on the executor, one call at a time
-     * @throws IllegalStateException when this candidate is running already
+     * @param listener is invoked on the executor, one call at a time
+     * @throws IllegalStateException if this candidate is already taking part or is closed
      */
     void join(LeadershipListener listener, Executor executor);
 
-    /** Why the last attempt to join the queue failed; empty from the next attempt on. */
+    /** Returns why the last attempt to join the queue failed, or empty once the next attempt has started. */
     Optional<Throwable> failure();
 
-    /**
-     * Who leads and what the leader has proclaimed, with all that was committed before this call. Those who are no
-     * candidates may ask too.
-     */
+    /** Reads the current leader and its proclaimed value with a linearizable read. The caller need not campaign. */
     CompletionStage<Optional<LeaderInfo>> current();
 
     /**
-     * Tells who leads: now, whenever that changes, and whenever the leader proclaims something. It goes on after a loss
-     * of the connection or the session, and also when this candidate is closed.
+     * Reports the current leader, then every change of the leader or its proclaimed value. The observation survives
+     * connection loss, session expiry and {@link #close}.
      *
-     * @param observer is called on the executor, one call at a time
-     * @throws ServiceUnavailableException when the client has been closed
+     * @param observer is invoked on the executor, one call at a time
+     * @throws ServiceUnavailableException if the client is closed
      */
     Registration observe(LeaderObserver observer, Executor executor);
 
-    /** Who leads now, as the connected server knows it. */
+    /** Reads the current leader from the connected server. The result can be stale. */
     CompletionStage<Optional<LockInfo.Entry>> leader();
 
-    /** Withdraws the candidate or resigns; never blocks, may be repeated. */
+    /**
+     * Withdraws the candidate. A leader first stops its work in the background, as described above. Non-blocking and
+     * idempotent.
+     */
     @Override
     void close();
 
     /**
-     * A candidate of its own in the same election, whose {@link #campaign} goes on through outages, as
-     * {@link DLock#throughOutages} does.
+     * Like {@link #close}, and reports when leadership has been given up. Do not block on the result in this
+     * candidate's own listener: the listener cannot return while it waits, so leadership is given up immediately.
      *
-     * @throws UnsupportedOperationException if this is not an object of this library and does not know it
+     * @return a stage that completes immediately if this candidate does not lead, otherwise like
+     *     {@link Leadership#resign}
+     * @throws UnsupportedOperationException if a third-party implementation does not override this method
+     */
+    default CompletionStage<Void> closeAsync() {
+        throw new UnsupportedOperationException(getClass() + " does not support closeAsync");
+    }
+
+    /**
+     * Returns a new candidate in the same election with another stop timeout: how long a leader that steps down waits
+     * for its work and callbacks. When the timeout elapses, it logs a warning and gives up leadership anyway.
+     *
+     * @param timeout zero or positive; the default is {@link #DEFAULT_STOP_TIMEOUT}
+     * @throws IllegalArgumentException if the timeout is negative
+     * @throws UnsupportedOperationException if a third-party implementation does not override this method
+     */
+    default LeaderElection withStopTimeout(Duration timeout) {
+        throw new UnsupportedOperationException(getClass() + " does not support a stop timeout");
+    }
+
+    /**
+     * Returns a new candidate in the same election whose {@link #campaign} retries through outages, like
+     * {@link DLock#throughOutages}.
+     *
+     * @throws UnsupportedOperationException if a third-party implementation does not override this method
      */
     default LeaderElection throughOutages() {
         throw new UnsupportedOperationException(getClass() + " does not wait through outages");

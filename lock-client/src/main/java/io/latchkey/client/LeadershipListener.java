@@ -1,17 +1,21 @@
 package io.latchkey.client;
 
 /**
- * Is told of the terms of one candidate: of the beginning of each term, once the servers have decided it, and exactly
- * once of its end, whatever the reason. Calls never overlap, and the end of a term is told before the next one begins.
+ * Receives the start and the end of each term of one candidate. Every {@link #onElected} is followed by exactly one
+ * {@link #onLost}, and calls never overlap.
  */
 public interface LeadershipListener {
     /**
-     * This candidate leads. The leader's work may be done inside this method: its thread is interrupted when the term
-     * is lost. {@link Leadership#onLost} tells of the loss too, on any other executor. The term goes on when this
-     * method ends, also by an exception: {@link Leadership#resign} if nobody does the work then.
+     * Invoked when this candidate becomes the leader. The leader's work can run inside this method: its thread is
+     * interrupted when the term is lost or the leader steps down. Leadership continues after this method returns or
+     * throws; call {@link Leadership#resign} to end it.
      */
     void onElected(Leadership leadership);
 
-    /** The term is over. Unless the election or the client was closed, the candidate has joined the queue again. */
+    /**
+     * Invoked when the term has ended and {@link #onElected} has returned. If the leader is stepping down voluntarily,
+     * no successor is elected until this method returns or the {@link LeaderElection#withStopTimeout stop timeout}
+     * elapses. The candidate rejoins the queue unless the election or the client is closed.
+     */
     void onLost(Leadership leadership, LossReason reason);
 }

@@ -3,6 +3,7 @@ package io.latchkey.client;
 import io.latchkey.client.internal.barrier.NodeBarrier;
 import io.latchkey.client.internal.barrier.NodeDoubleBarrier;
 import io.latchkey.client.internal.counter.Counters;
+import io.latchkey.client.internal.election.ActiveTerms;
 import io.latchkey.client.internal.election.QueueElection;
 import io.latchkey.client.internal.group.NodeGroup;
 import io.latchkey.client.internal.lock.Locks;
@@ -32,6 +33,7 @@ public final class LockClient implements AutoCloseable {
     private final NodeWatches watches;
     final TreeWatches trees;
     private final Counters counts;
+    private final ActiveTerms terms = new ActiveTerms();
 
     private LockClient(ClientCore core) {
         this.core = core;
@@ -111,9 +113,14 @@ public final class LockClient implements AutoCloseable {
         return locks.all(List.of(names));
     }
 
-    /** A candidate in an election; names are as for locks, but separate from them. */
+    /** Creates a candidate in the named election. Election names follow the rules for locks, in a separate namespace. */
     public LeaderElection election(String name) {
-        return new QueueElection(core, trees, elections.lock(name));
+        return new QueueElection(core, trees, terms, elections.lock(name), LeaderElection.DEFAULT_STOP_TIMEOUT);
+    }
+
+    /** Creates an unstarted latch in the named {@link #election}. Its listeners run on the client's executor. */
+    public LeaderLatch leaderLatch(String name) {
+        return new LeaderLatch(election(name), core.callbacks());
     }
 
     /** A counter by its name; names are as for locks, but separate from them. */
@@ -157,9 +164,14 @@ public final class LockClient implements AutoCloseable {
         return core.session().state();
     }
 
-    /** Releases everything by closing the session. Waits a moment for the server; may be repeated. */
+    /**
+     * Closes the session, which releases all locks. If this client leads an election, it first stops the leader's work
+     * and waits for it up to the {@link LeaderElection#withStopTimeout stop timeout}, except on the client's event
+     * loop. It then waits for the server at most for the session timeout. Idempotent.
+     */
     @Override
     public void close() {
+        terms.stopAll(!core.loop().isCurrent());
         core.close();
     }
 }

@@ -1,86 +1,104 @@
 package io.latchkey.client;
 
+import io.latchkey.client.internal.lock.ReleaseWait;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
- * A held lock. The lease object is the owner, not a thread: it may be handed to another thread and released there. Safe
- * for use by several threads.
+ * A held lock. The lease owns the lock, not a thread: it can be passed to another thread and released there.
+ * Thread-safe.
  *
- * <p>A lease lives as long as the client's session. It is judged by the local monotonic clock, conservatively: it is
- * called invalid <em>before</em> the servers may give the lock to somebody else. No such check helps if the whole
- * process pauses between the check and the work that follows it. What must be safe even then needs the
- * {@link #token()}: send it along with each request.
+ * <p>A lease lasts as long as the client's session. Validity is computed conservatively from the local monotonic
+ * clock, so a lease becomes invalid <em>before</em> the servers can grant the lock to another client. No check protects
+ * against a process pause between the check and the work that follows it; for that, send the {@link #token() fencing
+ * token} with every request to the protected resource.
  */
 public interface LockLease extends AutoCloseable {
 
-    /** Proof of this grant, the same for the whole hold. */
+    /** Returns the fencing token, which is constant for the whole hold. */
     FencingToken token();
 
-    /** A condition for writes to these servers: they refuse the write when the lock is not held any more. */
+    /** Returns a precondition for writes to Latchkey, which are rejected if the lock is no longer held. */
     LockGuard guard();
 
-    /** Whether the lock is surely still held. Local and cheap. Once false, it stays false. */
+    /** Returns whether the lock is known to be held. Does not contact a server. Once false, it stays false. */
     boolean isValid();
 
-    /** How long the lease is sure to stay valid if no server answers any more; zero when it is not valid. */
+    /** Returns how long the lease stays valid without another server response, or zero if it is invalid. */
     Duration remaining();
 
     /**
-     * Throws unless {@link #isValid}.
+     * Checks that the lease {@link #isValid is valid}.
      *
-     * @throws LeaseLostException when it is not
+     * @throws LeaseLostException if it is not
      */
     void ensureValid();
 
     /**
-     * Asks the servers whether the lock is still held; they take account of all that was committed before. Fails with
-     * {@link LeaseLostException} when it is not held, with {@link ServiceUnavailableException} when no server can tell.
+     * Checks with a linearizable read that the lock is still held.
+     *
+     * @return a stage that fails with {@link LeaseLostException} if the lock is not held, or with
+     *     {@link ServiceUnavailableException} if no server responds
      */
     CompletionStage<Void> verify();
 
-    /** Completes when the lease is lost; never when it is released. Completed on the client's executor. */
+    /** Returns a future that completes on the client's executor if the lease is lost. A release does not complete it. */
     CompletionStage<LossReason> lost();
 
     /**
-     * Calls back exactly once if the lease is lost, at once if that has happened already, never when it is released.
+     * Registers a callback that runs once if the lease is lost, immediately if it is already lost. A release does not
+     * invoke it.
      *
-     * @param callback gets the reason
-     * @param executor where to run it
+     * @param callback receives the reason
+     * @param executor runs the callback
      */
     void onLost(Consumer<LossReason> callback, Executor executor);
 
     /**
-     * Calls back exactly once if somebody asks for the lock back: at once if that has happened already, never if the
-     * lock is not held any more by then. The holder decides what to do: finish the work and {@link #close}, or go on.
+     * Registers a callback that runs once if another client requests a release while the lock is held, immediately if
+     * that has already happened. The holder decides whether to {@link #close} the lease.
      *
-     * @param callback runs once, however often the lock is asked for
-     * @param executor where to run it
-     * @throws IllegalStateException when it was not acquired as {@link AcquireOptions#withRevocable revocable}
+     * @param callback runs at most once
+     * @param executor runs the callback
+     * @throws IllegalStateException if the lock was not acquired as {@link AcquireOptions#withRevocable revocable}
      */
     void onRevoke(Runnable callback, Executor executor);
 
     /**
-     * Shares the hold: the lock is released when this lease and every one shared from it are closed.
+     * Shares the hold. The lock is released when this lease and every lease shared from it are closed.
      *
-     * @return another handle of the same hold with the same token
-     * @throws LeaseLostException when the lease is not valid
+     * @return another lease with the same fencing token
+     * @throws LeaseLostException if this lease is invalid
      */
     LockLease reenter();
 
     /**
-     * Gives the lock back. The lease is invalid from this moment; the client tells the servers again and again, until
-     * they confirm or the session is over. A second call returns the result of the first.
+     * Releases the lock without blocking. The lease is invalid immediately, and the client retries until a server
+     * confirms the release or the session ends. Repeated calls return the result of the first.
      *
-     * @return completes when the servers have confirmed: true when the lock was held until now, false when it had been
-     *         lost. Fails with {@link ServiceUnavailableException} when the servers refuse, because a disk is full or a
-     *         permission is missing. Then nobody else can get the lock yet, and the client goes on asking.
+     * @return a stage that completes on confirmation: with true if the lock was held until now, with false if it had
+     *     been lost. It fails with {@link ServiceUnavailableException} if the servers reject the release, for example
+     *     because a permission is missing; the lock then stays unavailable to other clients while the client retries.
      */
     CompletionStage<Boolean> releaseAsync();
 
-    /** Releases without waiting for the servers' confirmation; never blocks, never throws, may be repeated. */
+    /**
+     * Releases the lock and waits for a server to confirm, at most {@link ClientOptions#requestTimeout} (default 10
+     * seconds). When this method returns, another client can acquire the lock, unless the hold is still
+     * {@link #reenter shared}. The wait is not interruptible and preserves the interrupt flag. Idempotent.
+     *
+     * @return true if the lock was held until now, false if it had been lost
+     * @throws ServiceUnavailableException if the release is rejected or not confirmed in time; the lease is invalid
+     *     anyway, and the client keeps retrying in the background
+     * @throws IllegalStateException if called on the client's event loop
+     */
+    default boolean release() {
+        return ReleaseWait.await(releaseAsync().toCompletableFuture(), ReleaseWait.DEFAULT_TIMEOUT, this);
+    }
+
+    /** Releases the lock without waiting for confirmation. Non-blocking and idempotent; never throws. */
     @Override
     void close();
 }

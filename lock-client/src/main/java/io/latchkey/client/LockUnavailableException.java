@@ -3,15 +3,20 @@ package io.latchkey.client;
 import java.io.Serial;
 
 /**
- * The lock could not be had for a reason other than somebody holding it: no server, no quorum, the session expired
- * while waiting, or the queue entry was removed. Nothing is held.
+ * Thrown when a lock cannot be acquired for a reason other than contention: no server or quorum is reachable, the
+ * session expired while waiting, or the queue entry was removed. Nothing is held.
  */
 public class LockUnavailableException extends LatchkeyException {
     @Serial
     private static final long serialVersionUID = 1L;
 
-    /** With a message for people. */
+    /** Creates an exception with the given message. */
     public LockUnavailableException(String message) {
         super(message);
+    }
+
+    /** Creates an exception with the given message and cause. */
+    public LockUnavailableException(String message, Throwable cause) {
+        super(message, cause);
     }
 }

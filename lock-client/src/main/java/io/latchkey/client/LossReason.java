@@ -1,18 +1,15 @@
 package io.latchkey.client;
 
-/** Why a lease, a leadership or the attendance at a double barrier ended. */
+/** Why a lease, a leadership term or the attendance at a double barrier ended. */
 public enum LossReason {
-    /** The session expired, by the server's word or because no server answered until our own deadline. */
+    /** The session expired, as reported by a server or because no server responded before the local deadline. */
     SESSION_EXPIRED,
-    /**
-     * The entry went from the queue: somebody removed it, for instance an administrator, or the server ended the
-     * session, and the missing entry was the first sign of that.
-     */
+    /** The queue entry was deleted, by an administrator or because the servers expired the session. */
     ENTRY_REMOVED,
-    /** The hold has lasted as long as its own options allow, see {@link AcquireOptions#withMaxHold}. */
+    /** The limit set by {@link AcquireOptions#withMaxHold} elapsed. */
     MAX_HOLD,
-    /** A leadership was given back by its leader. No lease is lost for that reason. */
+    /** The leader resigned or its election was closed. Never reported for a lease. */
     RESIGNED,
-    /** The client was closed while the lease was held. */
+    /** The client was closed. */
     CLIENT_CLOSED
 }

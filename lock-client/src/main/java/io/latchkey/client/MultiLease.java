@@ -1,5 +1,6 @@
 package io.latchkey.client;
 
+import io.latchkey.client.internal.lock.ReleaseWait;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -7,69 +8,73 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
- * Several locks that are held together. The lease is valid as long as all of them are held; when one is lost, the
- * others are given back. This object is the owner, not a thread. Safe for use by several threads. {@link LockLease}
- * tells how validity is judged.
+ * Several locks that are held together. The lease is valid while all of them are held; if one is lost, the others are
+ * released. The lease owns the locks, not a thread. Thread-safe. See {@link LockLease} for how validity is computed.
  */
 public interface MultiLease extends AutoCloseable {
 
     /**
-     * Proof of the grant of one of the locks.
+     * Returns the fencing token of one of the locks.
      *
-     * @throws IllegalArgumentException for a name that is not among them
+     * @throws IllegalArgumentException if the lock is not part of this lease
      */
     FencingToken token(String lock);
 
-    /** The tokens of all, in the order of the names. */
+    /** Returns the fencing tokens of all locks, in the order of their names in the request. */
     List<FencingToken> tokens();
 
     /**
-     * What the servers check together with a write, for one of the locks.
+     * Returns a precondition for writes to Latchkey, which are rejected if the given lock is no longer held.
      *
-     * @throws IllegalArgumentException for a name that is not among them
+     * @throws IllegalArgumentException if the lock is not part of this lease
      */
     LockGuard guard(String lock);
 
-    /** Whether all locks are surely still held. Local and cheap. Once false, it stays false. */
+    /** Returns whether all locks are known to be held. Does not contact a server. Once false, it stays false. */
     boolean isValid();
 
-    /** How long the lease is sure to stay valid if no server answers any more; zero when it is not valid. */
+    /** Returns how long the lease stays valid without another server response, or zero if it is invalid. */
     Duration remaining();
 
     /**
-     * Throws unless {@link #isValid}.
+     * Checks that the lease {@link #isValid is valid}.
      *
-     * @throws LeaseLostException when it is not
+     * @throws LeaseLostException if it is not
      */
     void ensureValid();
 
-    /** Asks the servers whether all locks are held; fails as {@link LockLease#verify} does. */
+    /** Checks with a linearizable read that all locks are still held. Fails like {@link LockLease#verify}. */
     CompletionStage<Void> verify();
 
-    /**
-     * Completes when the first of the locks is lost; never when they are released. Completed on the client's executor.
-     */
+    /** Returns a future that completes on the client's executor if any lock is lost. A release does not complete it. */
     CompletionStage<LossReason> lost();
 
     /**
-     * Calls back exactly once if one of the locks is lost, at once if that has happened already, never when they are
-     * released.
+     * Registers a callback that runs once if any lock is lost, immediately if one is already lost. A release does not
+     * invoke it.
      *
-     * @param callback gets the reason
-     * @param executor where to run it
+     * @param callback receives the reason
+     * @param executor runs the callback
      */
     void onLost(Consumer<LossReason> callback, Executor executor);
 
     /**
-     * Gives all locks back, in one transaction. The lease is invalid from this moment; the client tells the servers
-     * again and again, until they confirm or the session is over. A second call returns the result of the first.
+     * Releases all locks in one transaction, without blocking. Otherwise like {@link LockLease#releaseAsync}.
      *
-     * @return completes when the servers have confirmed: true when all locks were held until now. Fails as {@link
-     *     LockLease#releaseAsync} does.
+     * @return a stage that completes on confirmation, with true if all locks were held until now
      */
     CompletionStage<Boolean> releaseAsync();
 
-    /** Releases without waiting for the servers' confirmation; never blocks, never throws, may be repeated. */
+    /**
+     * Releases all locks and waits for a server to confirm. Blocks and fails like {@link LockLease#release}.
+     *
+     * @return true if all locks were held until now
+     */
+    default boolean release() {
+        return ReleaseWait.await(releaseAsync().toCompletableFuture(), ReleaseWait.DEFAULT_TIMEOUT, this);
+    }
+
+    /** Releases all locks without waiting for confirmation. Non-blocking and idempotent; never throws. */
     @Override
     void close();
 }

@@ -10,7 +10,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.latchkey.client.internal.election.QueueElection;
 import io.latchkey.client.testing.FaultProxy;
 import io.latchkey.client.testing.LogOfClass;
+import io.latchkey.client.testing.Waiting;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -20,6 +22,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Consumer;
@@ -29,6 +32,8 @@ import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.ACL;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Candidates, terms, and what becomes of them. */
 class ElectionTest extends OnBench {
@@ -155,9 +160,157 @@ class ElectionTest extends OnBench {
         until(
                 "an observer beside one that blocks hears",
                 () -> heard.contains(String.valueOf(next.epoch().zxid())));
-        assertThat(diary.lines).isEmpty();
         end.countDown();
         assertThat(diary.next()).isEqualTo("lost RESIGNED");
+    }
+
+    /** Works until interrupted, then blocks in {@code onLost} until the test lets it return. */
+    private static final class SlowToStop implements LeadershipListener {
+        final CompletableFuture<Leadership> working = new CompletableFuture<>();
+        final CompletableFuture<LossReason> lost = new CompletableFuture<>();
+        final CompletableFuture<Void> mayReturn = new CompletableFuture<>();
+
+        @Override
+        public void onElected(Leadership leadership) {
+            if (working.complete(leadership)) {
+                awaitUninterruptibly(new CountDownLatch(1));
+            }
+        }
+
+        @Override
+        public void onLost(Leadership leadership, LossReason reason) {
+            lost.complete(reason);
+            mayReturn.join();
+        }
+    }
+
+    private static final Executor THREADS = task -> new Thread(task).start();
+
+    /** Reads on the leader's own connection, so the read is ordered after any release that it has sent. */
+    private static void assertStillLeads(LockClient client, Leadership term) throws Exception {
+        assertThat(get(client.election("captain").current()).orElseThrow().epoch())
+                .isEqualTo(term.epoch());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"election", "resign", "client"})
+    void a_leader_stops_before_its_successor_starts(String ending) throws Exception {
+        LockClient client = bench.direct();
+        LeaderElection election = client.election("captain").withStopTimeout(Waiting.BOUND);
+        SlowToStop listener = new SlowToStop();
+        election.join(listener, THREADS);
+        Leadership term = get(listener.working);
+        CompletionStage<Leadership> successor =
+                bench.direct().election("captain").campaign();
+        until(
+                "two candidates",
+                () -> bench.server.children("/elections/captain").size() == 2);
+        CompletionStage<?> ended = switch (ending) {
+            case "election" -> election.closeAsync();
+            case "resign" -> term.resign();
+            default -> CompletableFuture.runAsync(client::close, THREADS);
+        };
+        assertThat(get(listener.lost))
+                .isEqualTo(ending.equals("client") ? LossReason.CLIENT_CLOSED : LossReason.RESIGNED);
+        assertThat(term.isValid()).isFalse();
+        assertStillLeads(client, term);
+        assertThat(ended.toCompletableFuture()).isNotDone();
+        listener.mayReturn.complete(null);
+        get(ended);
+        assertThat(get(successor).epoch()).isGreaterThan(term.epoch());
+    }
+
+    @Test
+    void leadership_passes_on_when_the_stop_timeout_elapses() throws Exception {
+        LeaderElection election = bench.direct().election("captain").withStopTimeout(Duration.ofMillis(50));
+        SlowToStop listener = new SlowToStop();
+        election.join(listener, THREADS);
+        get(listener.working);
+        get(election.closeAsync());
+        assertThat(get(bench.direct().election("captain").campaign()).isValid()).isTrue();
+        listener.mayReturn.complete(null);
+    }
+
+    @Test
+    void closing_a_campaign_waits_for_the_loss_callback() throws Exception {
+        LockClient client = bench.direct();
+        LeaderElection election = client.election("captain").withStopTimeout(Waiting.BOUND);
+        Leadership term = get(election.campaign());
+        SlowToStop listener = new SlowToStop();
+        term.onLost(reason -> listener.onLost(term, reason), THREADS);
+        CompletionStage<Void> closed = election.closeAsync();
+        assertThat(get(listener.lost)).isEqualTo(LossReason.RESIGNED);
+        assertStillLeads(client, term);
+        listener.mayReturn.complete(null);
+        get(closed);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"election", "resign", "client"})
+    void a_listener_that_ends_its_own_term_does_not_wait_for_itself(String ending) throws Exception {
+        LockClient client = bench.direct();
+        LeaderElection election = client.election("captain").withStopTimeout(Duration.ofDays(1));
+        CompletableFuture<Void> returned = new CompletableFuture<>();
+        election.join(
+                new Diary() {
+                    @Override
+                    public void onElected(Leadership term) {
+                        switch (ending) {
+                            case "election" ->
+                                election.closeAsync().toCompletableFuture().join();
+                            case "resign" -> term.resign().toCompletableFuture().join();
+                            default -> client.close();
+                        }
+                        returned.complete(null);
+                        election.close();
+                    }
+                },
+                THREADS);
+        get(returned);
+        assertThat(get(bench.direct().election("captain").campaign()).isValid()).isTrue();
+    }
+
+    @Test
+    void a_latch_leads_until_it_is_closed_and_notifies_before_its_successor() throws Exception {
+        BlockingQueue<String> events = new LinkedBlockingQueue<>();
+        LeaderLatch first = latch(bench.direct(), "first", events);
+        assertThatThrownBy(() -> first.await(Duration.ZERO)).isInstanceOf(IllegalStateException.class);
+        first.start();
+        first.await();
+        assertThat(take(events)).isEqualTo("first leads");
+        assertThatThrownBy(first::start).isInstanceOf(IllegalStateException.class);
+        LockClient client = bench.direct();
+        LeaderLatch second = latch(client, "second", events);
+        second.start();
+        assertThat(second.await(Duration.ofMillis(10))).isFalse();
+
+        first.close();
+        assertThat(first.hasLeadership()).isFalse();
+        assertThat(events.poll()).isEqualTo("first stops");
+        assertThatThrownBy(first::await).isInstanceOf(IllegalStateException.class);
+        assertThat(second.await(Waiting.BOUND)).isTrue();
+        assertThat(take(events)).isEqualTo("second leads");
+
+        FencingToken before = second.leadership().orElseThrow().epoch();
+        bench.server.expire(client.core.session().serverSession().id());
+        assertThat(List.of(take(events), take(events))).containsExactly("second stops", "second leads");
+        assertThat(second.leadership().orElseThrow().epoch()).isGreaterThan(before);
+    }
+
+    private static LeaderLatch latch(LockClient client, String name, BlockingQueue<String> events) {
+        LeaderLatch latch = client.leaderLatch("captain");
+        latch.addListener(new LeaderLatchListener() {
+            @Override
+            public void isLeader() {
+                events.add(name + " leads");
+            }
+
+            @Override
+            public void notLeader() {
+                events.add(name + " stops");
+            }
+        });
+        return latch;
     }
 
     @Test

@@ -18,6 +18,7 @@ import picocli.CommandLine.Command;
             MultiLockSample.class,
             SemaphoreSample.class,
             LeaderSample.class,
+            LeaderLatchSample.class,
             CounterSample.class,
             LatchSample.class,
             BarrierSample.class,

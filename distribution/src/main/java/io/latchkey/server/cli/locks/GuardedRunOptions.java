@@ -112,6 +112,9 @@ final class GuardedRunOptions {
         tls = ports.tls();
         ClientOptions.Builder options =
                 ClientOptions.builder(servers).sessionTimeout(session).connectTimeout(connect);
+        if (!atMost.isZero() && atMost.compareTo(options.build().requestTimeout()) < 0) {
+            options.requestTimeout(atMost); // otherwise retries during an outage would outlast --timeout
+        }
         signIn.addTo(options, tls, OtherPort.login(servers, tls, signIn));
         return options.build();
     }

@@ -8,12 +8,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the listener that is told that it leads: many applications do all of the leader's work there. If the term is
- * lost meanwhile, the thread is interrupted, as Curator does it. Any thread.
+ * Runs {@code onElected}, where many applications do all of the leader's work, and interrupts it when the term ends,
+ * as Curator does. Thread-safe.
  */
 final class LeaderWork {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderWork.class);
-    /** Causes may go round in a circle. */
+    /** Bounds the search, because exception causes can form a cycle. */
     private static final int CAUSES_MAX = 100;
 
     private final ReentrantLock guard = new ReentrantLock();
@@ -39,7 +39,7 @@ final class LeaderWork {
             if (!hasInterrupted() || !isByInterrupt(e)) {
                 throw e;
             }
-            LOG.debug("the work of a leader was interrupted, as its term is lost", e);
+            LOG.debug("The leader's work was interrupted because its term ended", e);
         } finally {
             end();
         }
@@ -72,7 +72,7 @@ final class LeaderWork {
         }
     }
 
-    /** The term is lost, whether the work has begun or not. */
+    /** Interrupts the work now, or as soon as it starts. */
     void lose() {
         guard.lock();
         try {

@@ -2,16 +2,14 @@ package io.latchkey.client.internal.election;
 
 import io.latchkey.client.AcquireOptions;
 import io.latchkey.client.ConnectionState;
-import io.latchkey.client.FencingToken;
 import io.latchkey.client.LeaderElection;
 import io.latchkey.client.LeaderInfo;
 import io.latchkey.client.LeaderObserver;
 import io.latchkey.client.Leadership;
 import io.latchkey.client.LeadershipListener;
-import io.latchkey.client.LockGuard;
 import io.latchkey.client.LockInfo;
 import io.latchkey.client.LockLease;
-import io.latchkey.client.LossReason;
+import io.latchkey.client.LockUnavailableException;
 import io.latchkey.client.Registration;
 import io.latchkey.client.internal.lock.DistributedLock;
 import io.latchkey.client.internal.session.ClientCore;
@@ -20,6 +18,7 @@ import io.latchkey.client.internal.session.SerialWorker.SerialExecutor;
 import io.latchkey.client.internal.session.WatchEvent;
 import io.latchkey.client.internal.watch.Failures;
 import io.latchkey.client.internal.watch.TreeWatches;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -30,14 +29,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BiConsumer;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** An election is a lock whose holder leads. */
+/** An election implemented as a lock: the holder is the leader. */
 public final class QueueElection implements LeaderElection {
     private static final Logger LOG = LoggerFactory.getLogger(QueueElection.class);
     private static final long REJOIN_MILLIS_MIN = 100;
@@ -45,26 +44,43 @@ public final class QueueElection implements LeaderElection {
 
     private final ClientCore core;
     private final TreeWatches trees;
+    private final ActiveTerms terms;
     private final DistributedLock lock;
+    private final Duration stopTimeout;
     private final AbsenceLog absence;
+    private final CallbackTracker callbacks = new CallbackTracker();
     private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
     private final AtomicBoolean joined = new AtomicBoolean();
     private final AtomicReference<State> state = new AtomicReference<>(State.IDLE);
-    // the following belong to the loop
-    private @Nullable CompletableFuture<LockLease> waiting;
+    /** Orders the start of a term with {@link #close}, so that no term starts after it. */
+    private final ReentrantLock guard = new ReentrantLock();
+    /** The latest term. Guarded by {@link #guard}. */
     private @Nullable Term term;
+    /** Loop only. */
+    private @Nullable CompletableFuture<LockLease> waiting;
 
-    /** A candidate in the election that this lock decides. */
-    public QueueElection(ClientCore core, TreeWatches trees, DistributedLock lock) {
+    /** Creates a candidate in the election that the given lock decides. */
+    public QueueElection(
+            ClientCore core, TreeWatches trees, ActiveTerms terms, DistributedLock lock, Duration stopTimeout) {
+        if (stopTimeout.isNegative()) {
+            throw new IllegalArgumentException("stop timeout must not be negative, but is " + stopTimeout);
+        }
         this.core = core;
         this.trees = trees;
+        this.terms = terms;
         this.lock = lock;
+        this.stopTimeout = stopTimeout;
         this.absence = new AbsenceLog(lock.name());
     }
 
     @Override
     public LeaderElection throughOutages() {
-        return new QueueElection(core, trees, lock.throughOutages());
+        return new QueueElection(core, trees, terms, lock.throughOutages(), stopTimeout);
+    }
+
+    @Override
+    public LeaderElection withStopTimeout(Duration timeout) {
+        return new QueueElection(core, trees, terms, lock, timeout);
     }
 
     @Override
@@ -85,13 +101,16 @@ public final class QueueElection implements LeaderElection {
         var unusedLease = lease.whenComplete((granted, failure) -> {
             if (failure instanceof CancellationException) {
                 state.compareAndSet(State.CANDIDATE, State.IDLE);
+                elected.cancel(false);
             } else if (failure != null) {
                 failed(failure);
                 elected.completeExceptionally(failure);
             } else {
-                Term mine = take(granted, (term, reason) -> state.compareAndSet(State.LEADER, State.IDLE));
-                serve(mine); // first, as what the user does then may take long
-                if (!elected.complete(mine)) {
+                Term mine = startTerm(granted, null);
+                if (mine == null) {
+                    elected.completeExceptionally(
+                            new LockUnavailableException("election " + name() + ": the candidate has been closed"));
+                } else if (!elected.complete(mine)) {
                     mine.close();
                 }
             }
@@ -132,29 +151,47 @@ public final class QueueElection implements LeaderElection {
     }
 
     /**
-     * Makes a term of a granted lease.
+     * Starts a term with a granted lease.
      *
-     * @param onEnd is told of the term's end, once, but not before {@link #serve}
+     * @param membership null for a single {@link #campaign}
+     * @return null if the candidate or the client is closing, in which case the lease is released
      */
-    private Term take(LockLease lease, BiConsumer<Leadership, LossReason> onEnd) {
-        Term elected = new Term(core, lock.path(), lease, onEnd);
-        state.compareAndSet(State.CANDIDATE, State.LEADER);
-        return elected;
-    }
-
-    /** From here on the term can end: by a loss, or because this candidate is closed. */
-    private void serve(Term elected) {
-        elected.begin();
-        core.onLoop(() -> {
-            if (elected.isDone()) {
-                return; // the candidate may stand again by now, or lead its next term
+    private @Nullable Term startTerm(LockLease lease, @Nullable Membership membership) {
+        LeaderWork work = new LeaderWork();
+        Term elected = new Term(core, lock.path(), lease, stopTimeout, work, callbacks, (ended, reason) -> {
+            if (membership == null) {
+                state.compareAndSet(State.LEADER, State.IDLE);
+                return CompletableFuture.completedFuture(null);
             }
-            waiting = null;
-            term = elected;
-            if (state.get() == State.CLOSED) {
-                elected.close();
-            }
+            state.compareAndSet(State.LEADER, State.CANDIDATE);
+            return invoke(membership, "onLost", () -> membership.listener().onLost(ended, reason));
         });
+        guard.lock();
+        try {
+            boolean started = state.compareAndSet(State.CANDIDATE, State.LEADER)
+                    && terms.add(elected, () -> {
+                        if (membership != null) {
+                            Runnable onElected = () -> membership.listener().onElected(elected);
+                            var unused = invoke(membership, "onElected", () -> work.run(onElected));
+                        }
+                    });
+            if (!started) {
+                lease.close();
+                failure.set(new LockUnavailableException("election " + name() + ": the client has been closed"));
+                if (!state.compareAndSet(State.LEADER, State.FAILED)) {
+                    failure.set(null);
+                }
+                return null;
+            }
+            term = elected;
+        } finally {
+            guard.unlock();
+        }
+        elected.watchLease();
+        if (membership != null) {
+            var unused = elected.finished().thenRun(() -> run(membership));
+        }
+        return elected;
     }
 
     @Override
@@ -166,17 +203,17 @@ public final class QueueElection implements LeaderElection {
         run(new Membership(listener, new SerialExecutor(task -> core.callbacks().handOver(executor, task))));
     }
 
-    private record Membership(LeadershipListener listener, SerialExecutor executor) {
-        /** Calls the listener. Even if it fails, it is told of the end of the term later. */
-        void tell(String of, Runnable news) {
-            executor.execute(() -> {
-                try {
-                    news.run();
-                } catch (RuntimeException e) {
-                    LOG.error("a listener failed when it was told of {}", of, e);
-                }
-            });
-        }
+    private record Membership(LeadershipListener listener, SerialExecutor executor) {}
+
+    /** Queues a listener call. The result completes when the call returns or throws. */
+    private CompletableFuture<Void> invoke(Membership membership, String method, Runnable call) {
+        return callbacks.submit(membership.executor(), () -> {
+            try {
+                call.run();
+            } catch (RuntimeException e) {
+                LOG.error("{} of a listener of election '{}' failed", method, name(), e);
+            }
+        });
     }
 
     private void run(Membership membership) {
@@ -185,7 +222,7 @@ public final class QueueElection implements LeaderElection {
         }
         var unused = queueUp().whenComplete((granted, failure) -> {
             if (failure == null) {
-                lead(membership, granted);
+                startTerm(granted, membership);
             } else if (state.get() != State.CLOSED) {
                 failed(failure);
                 if (core.session().state() != ConnectionState.CLOSED) {
@@ -201,25 +238,6 @@ public final class QueueElection implements LeaderElection {
         failure.set(null);
         state.compareAndSet(State.FAILED, State.CANDIDATE);
         run(membership);
-    }
-
-    private void lead(Membership membership, LockLease lease) {
-        LeaderWork work = new LeaderWork();
-        Term elected = take(lease, (ended, reason) -> {
-            if (reason != LossReason.RESIGNED) {
-                work.lose();
-            }
-            // before run(), so that the next term can't begin first
-            membership.tell("the end of " + ended, () -> membership.listener().onLost(ended, reason));
-            if (state.compareAndSet(State.LEADER, State.CANDIDATE)) {
-                run(membership);
-            }
-        });
-        // before serve(), so that the term can't end first
-        membership.tell(
-                elected.epoch() + ", a term that goes on until it is lost or resigned",
-                () -> work.run(() -> membership.listener().onElected(elected)));
-        serve(elected);
     }
 
     @Override
@@ -259,20 +277,30 @@ public final class QueueElection implements LeaderElection {
 
     @Override
     public void close() {
-        if (state.getAndSet(State.CLOSED) == State.CLOSED || core.session().state() == ConnectionState.CLOSED) {
-            return;
+        var unused = closeAsync();
+    }
+
+    @Override
+    public CompletionStage<Void> closeAsync() {
+        Term last;
+        guard.lock();
+        try {
+            state.set(State.CLOSED);
+            last = term;
+        } finally {
+            guard.unlock();
         }
         core.onLoop(() -> {
             if (waiting != null) {
                 waiting.cancel(false);
             }
-            if (term != null) {
-                term.close();
-            }
         });
+        return last == null
+                ? CompletableFuture.completedFuture(null)
+                : last.stepDown().thenAccept(held -> {});
     }
 
-    /** Looks who leads whenever something changes in the election, and tells it if it is new. */
+    /** Reads the leader whenever the election changes, and reports it if it differs from the last report. */
     private static final class LeaderObservation implements Registration {
         private static final long AGAIN_MILLIS = 200;
 
@@ -347,88 +375,6 @@ public final class QueueElection implements LeaderElection {
         public void close() {
             closed = true;
             core.onLoop(() -> trees.remove(lock.path(), listener));
-        }
-    }
-
-    /** A leadership is the lease at the head of the election's queue. */
-    private static final class Term implements Leadership {
-        private final LockLease lease;
-        private final ClientCore core;
-        private final LeaderAnnouncement proclamations;
-        private final BiConsumer<Leadership, LossReason> onEnd;
-        private final AtomicBoolean ended = new AtomicBoolean();
-
-        /**
-         * Of a lease that was granted in the queue at that path.
-         *
-         * @param onEnd hears exactly once, also of a term that is given back
-         */
-        Term(ClientCore core, String path, LockLease lease, BiConsumer<Leadership, LossReason> onEnd) {
-            this.lease = lease;
-            this.core = core;
-            this.proclamations = new LeaderAnnouncement(core, path, lease.token(), lease.guard());
-            this.onEnd = onEnd;
-        }
-
-        /** From here on, the end of the term is told. */
-        void begin() {
-            lease.onLost(this::end, Runnable::run);
-        }
-
-        /** Whether its end was told. */
-        boolean isDone() {
-            return ended.get();
-        }
-
-        private void end(LossReason reason) {
-            if (ended.compareAndSet(false, true)) {
-                onEnd.accept(this, reason);
-            }
-        }
-
-        @Override
-        public CompletionStage<Void> proclaim(byte[] value) {
-            return core.callbacks().publish(proclamations.add(value));
-        }
-
-        @Override
-        public FencingToken epoch() {
-            return lease.token();
-        }
-
-        @Override
-        public LockGuard guard() {
-            return lease.guard();
-        }
-
-        @Override
-        public boolean isValid() {
-            return lease.isValid();
-        }
-
-        @Override
-        public void onLost(Consumer<LossReason> callback, Executor executor) {
-            lease.onLost(callback, executor);
-        }
-
-        @Override
-        public CompletionStage<Boolean> resign() {
-            boolean valid = lease.isValid();
-            CompletionStage<Boolean> released = lease.releaseAsync();
-            if (valid) { // otherwise it was lost, and the lease tells that
-                end(LossReason.RESIGNED);
-            }
-            return released;
-        }
-
-        @Override
-        public void close() {
-            var unused = resign();
-        }
-
-        @Override
-        public String toString() {
-            return "Leadership[" + epoch() + (isValid() ? ", valid]" : ", over]");
         }
     }
 

@@ -21,11 +21,19 @@ import org.jspecify.annotations.Nullable;
 abstract class Attempt<L> extends Wait<Optional<L>> {
     private static final int ROUNDS_MAX = 16;
     private static final long RECONNECT_MILLIS = 1_000;
+    /** Longer than the client needs to detect an unresponsive server with the default session timeout. */
+    private static final long FIRST_RESPONSE_MILLIS = 5_000;
 
     protected final LockQueues queues;
     private final String what;
     private final @Nullable Duration atMost;
     private int rounds;
+    /** Whether a server has reported that this attempt must wait for another client. */
+    private boolean blocked;
+    /** Whether the wait elapsed before the first response. */
+    private boolean overdue;
+
+    private @Nullable Attempt<?> parent;
 
     /**
      * Prepares one. Any thread.
@@ -57,10 +65,48 @@ abstract class Attempt<L> extends Wait<Optional<L>> {
         } else if (onlyIfFree()) {
             after(RECONNECT_MILLIS, this::wantConnection);
         } else if (atMost != null) {
-            after(millis(atMost), this::onTimeUp);
+            after(millis(atMost), () -> onWaitElapsed(millis(atMost)));
         }
         return !isDone();
     }
+
+    /**
+     * The wait limits contention, not latency. Without a response so far, continues like a zero-wait attempt, but only
+     * until {@link #FIRST_RESPONSE_MILLIS}, so that an unresponsive server cannot block a timed attempt for long.
+     */
+    private void onWaitElapsed(long waitedMillis) {
+        boolean connected = queues.session().state() == ConnectionState.CONNECTED;
+        if (blocked || waitedMillis >= (connected ? FIRST_RESPONSE_MILLIS : RECONNECT_MILLIS)) {
+            onTimeUp();
+        } else {
+            overdue = true;
+            long stepMillis = RECONNECT_MILLIS - waitedMillis % RECONNECT_MILLIS;
+            after(stepMillis, () -> onWaitElapsed(waitedMillis + stepMillis));
+        }
+    }
+
+    /** Records that this attempt must wait for another client, and ends it if its wait has already elapsed. */
+    void onBlocked() {
+        blocked = true;
+        if (parent != null) {
+            parent.onBlocked();
+        } else if (overdue) {
+            withdraw();
+        }
+    }
+
+    /** Makes this attempt a part of another one, which enforces the time limit. */
+    void partOf(Attempt<?> whole) {
+        parent = whole;
+    }
+
+    /**
+     * Declares which holds cannot be released until this attempt ends, so that the servers can prove a deadlock. Called
+     * before {@link #start}.
+     *
+     * @param czxids the creation zxids of the held entries
+     */
+    void declareHeld(List<Long> czxids) {}
 
     /**
      * A wait that has no time for other clients also has no time for a long search: it waits for a connection only as

@@ -51,6 +51,9 @@ record AttemptRunner<L>(
         Attempt<L> attempt = attempt(options, tries);
         queues.core.checkMayWait();
         LeaseTaker taker = LeaseTaker.here();
+        if (options.waitAtMost() == null) {
+            attempt.declareHeld(queues.recentHolds.ownedBy(taker));
+        }
         start(attempt);
         try {
             suspectIfLong(attempt, taker);
@@ -144,6 +147,7 @@ record AttemptRunner<L>(
         private final long beginNanos = nanos();
         private @Nullable Attempt<L> present;
         private boolean afterOutage;
+        private List<Long> held = List.of();
 
         /** @param tries makes a try with these options, of which only the time is another each time */
         RepeatedTry(AcquireOptions options, Function<AcquireOptions, Attempt<L>> tries) {
@@ -162,6 +166,7 @@ record AttemptRunner<L>(
                 return;
             }
             Attempt<L> next = tries.apply(options.withWaitAtMost(rest()));
+            next.declareHeld(held);
             present = next;
             var unused = next.result().whenComplete((granted, failure) -> {
                 boolean outage = failure instanceof OutageException && hasTime();
@@ -181,6 +186,11 @@ record AttemptRunner<L>(
         }
 
         @Override
+        void declareHeld(List<Long> czxids) {
+            held = czxids;
+        }
+
+        @Override
         void suspect(LeaseTaker waiting) {
             if (present != null) {
                 present.suspect(waiting);
@@ -190,10 +200,10 @@ record AttemptRunner<L>(
         /** A server that refuses the sign-in does so for ever. */
         private boolean hasTime() {
             Duration rest = rest();
-            // who has no time for others that hold it still wants to know whether they do
-            boolean mayAsk = onlyIfFree()
-                    ? nanos() - beginNanos < core.options().requestTimeout().toNanos()
-                    : rest == null || !rest.isZero();
+            // However short the wait is, the caller gets the request timeout to learn whether the lock is free.
+            boolean mayAsk = rest == null
+                    || !rest.isZero()
+                    || nanos() - beginNanos < core.options().requestTimeout().toNanos();
             return !isDone()
                     && mayAsk
                     && core.session().state() != ConnectionState.CLOSED

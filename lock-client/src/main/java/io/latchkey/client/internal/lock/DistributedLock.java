@@ -135,7 +135,16 @@ public final class DistributedLock implements DLock {
 
     @Override
     public Lock asLock() {
-        return ThreadLock.of(this);
+        return view();
+    }
+
+    @Override
+    public boolean isHeldByCurrentThread() {
+        return view().isHeldByCurrentThread();
+    }
+
+    private ThreadLock view() {
+        return new ThreadLock(this, kind, queues.threadHolds);
     }
 
     @Override

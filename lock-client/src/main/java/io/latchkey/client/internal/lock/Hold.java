@@ -41,7 +41,7 @@ final class Hold implements EntryListener, LockQueues.Member {
 
     final FencingToken token;
     /** The zxid that created the entry; after a downgrade it is greater than the token. */
-    private final long czxid;
+    final long czxid;
 
     final ServerSession home;
     final AcquireOptions options;
@@ -59,6 +59,7 @@ final class Hold implements EntryListener, LockQueues.Member {
     /** Null once another thread has used the lease, which may give it back as well. */
     private volatile @Nullable LeaseTaker taker;
 
+    private volatile boolean threadBound;
     private Loop.@Nullable Timer timer;
     private boolean delayed;
     private boolean counted;
@@ -88,6 +89,21 @@ final class Hold implements EntryListener, LockQueues.Member {
     /** It has been granted to a thread that had waited for it. */
     void takenBy(LeaseTaker one) {
         taker = one;
+        queues.recentHolds.add(this);
+    }
+
+    /** Marks a hold of a {@code Lock} view, which only the acquiring thread can release. */
+    void bindToThread() {
+        threadBound = true;
+    }
+
+    /** Whether this hold is expected to last as long as the given thread is blocked. */
+    boolean isOwnedBy(LeaseTaker waiting) {
+        LeaseTaker known = taker;
+        return known != null
+                && known.thread() == waiting.thread()
+                && options.maxHold() == null
+                && (threadBound || known.isWithin(waiting));
     }
 
     /** Null if it belongs to no thread. */

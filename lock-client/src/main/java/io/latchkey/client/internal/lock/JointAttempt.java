@@ -43,6 +43,7 @@ final class JointAttempt extends Attempt<MultiLease> implements EntryRequest.Ask
             return;
         }
         parts.forEach(part -> {
+            part.partOf(this);
             part.startJoined();
             waitForLockFirst(part.result(), lease -> onGranted(SingleLease.holdOf(lease)));
         });
@@ -51,6 +52,11 @@ final class JointAttempt extends Attempt<MultiLease> implements EntryRequest.Ask
         } else {
             useZooKeeperProtocol();
         }
+    }
+
+    @Override
+    void declareHeld(List<Long> czxids) {
+        parts.forEach(part -> part.declareHeld(czxids));
     }
 
     // ---- by one request of Latchkey's

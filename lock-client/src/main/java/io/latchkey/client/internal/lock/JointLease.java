@@ -119,11 +119,17 @@ final class JointLease implements MultiLease {
 
     @Override
     public CompletionStage<Boolean> releaseAsync() {
-        return queues.core.callbacks().publish(release());
+        return queues.core.callbacks().publish(startRelease());
+    }
+
+    @Override
+    public boolean release() {
+        queues.core.checkMayBlock();
+        return ReleaseWait.await(startRelease(), queues.core.options().requestTimeout(), tokens());
     }
 
     /** Completes on the loop. */
-    private CompletableFuture<Boolean> release() {
+    private CompletableFuture<Boolean> startRelease() {
         CompletableFuture<Boolean> mine = new CompletableFuture<>();
         boolean valid = isValid();
         CompletableFuture<Boolean> earlier = released.compareAndExchange(null, mine);
@@ -163,7 +169,7 @@ final class JointLease implements MultiLease {
 
     @Override
     public void close() {
-        var unused = release();
+        var unused = startRelease();
     }
 
     @Override

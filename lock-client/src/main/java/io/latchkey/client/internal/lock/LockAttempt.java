@@ -12,6 +12,7 @@ import io.latchkey.client.internal.session.ZkRequest;
 import io.latchkey.client.internal.watch.Wait;
 import io.latchkey.protocol.EntryName;
 import io.latchkey.protocol.EntryName.EntryKind;
+import io.latchkey.protocol.HeldMark;
 import io.latchkey.protocol.LockDelay;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -35,7 +36,7 @@ final class LockAttempt extends Attempt<LockLease> implements LockQueues.Member 
     final EntryKind kind;
     private final AcquireOptions options;
     /** How the names of its entries begin. */
-    final String prefix;
+    String prefix;
 
     private final Runnable onEntered;
     private QueueProtocol way = new LatchkeyProtocol(this);
@@ -57,6 +58,11 @@ final class LockAttempt extends Attempt<LockLease> implements LockQueues.Member 
         this.options = options;
         this.onEntered = onEntered;
         prefix = prefix(queues.core.newId());
+    }
+
+    @Override
+    void declareHeld(List<Long> czxids) {
+        prefix = prefix.substring(0, prefix.length() - kind.mark().length()) + HeldMark.of(czxids) + kind.mark();
     }
 
     /** What the names of all its entries begin with: a UUID, then what others must know of the hold. */
@@ -349,6 +355,7 @@ final class LockAttempt extends Attempt<LockLease> implements LockQueues.Member 
             } else {
                 followed = entry.path();
                 attempt.queues.session().follow(entry.path(), this);
+                attempt.onBlocked();
             }
         }
 

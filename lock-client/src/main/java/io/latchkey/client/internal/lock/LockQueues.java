@@ -61,6 +61,8 @@ final class LockQueues {
     /** Any thread. */
     final LockCounts counts;
 
+    final ThreadHolds threadHolds = new ThreadHolds();
+    final RecentHolds recentHolds = new RecentHolds();
     final KazooWarnings kazooWarnings = new KazooWarnings();
     private final Set<Member> waiting = new LinkedHashSet<>();
     private final Set<Member> held = new LinkedHashSet<>();

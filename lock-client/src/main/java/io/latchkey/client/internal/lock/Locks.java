@@ -4,7 +4,6 @@ import io.latchkey.client.AcquireOptions;
 import io.latchkey.client.DLock;
 import io.latchkey.client.DReadWriteLock;
 import io.latchkey.client.DSemaphore;
-import io.latchkey.client.LatchkeyException;
 import io.latchkey.client.LockLease;
 import io.latchkey.client.LockUsage;
 import io.latchkey.client.MultiLease;
@@ -16,7 +15,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReadWriteLock;
@@ -210,7 +208,7 @@ public final class Locks {
 
         @Override
         public ReadWriteLock asReadWriteLock() {
-            return ThreadReadWriteLock.of(this);
+            return new ThreadReadWriteLock(reader.asLock(), writer.asLock());
         }
 
         @Override
@@ -218,38 +216,6 @@ public final class Locks {
             return "DReadWriteLock[" + path.path() + "]";
         }
 
-        /** The {@link ReadWriteLock} view: a thread that holds it in both ways has one lease. */
-        private record ThreadReadWriteLock(Lock readLock, Lock writeLock) implements ReadWriteLock {
-
-            static ThreadReadWriteLock of(DReadWriteLock lock) {
-                // to unlock is not interruptible
-                ThreadHolds holds =
-                        new ThreadHolds(lock.name(), writer -> Uninterruptibly.get(lock.downgradeAsync(writer)));
-                return new ThreadReadWriteLock(
-                        new ThreadLock(lock.readLock(), true, holds), new ThreadLock(lock.writeLock(), false, holds));
-            }
-        }
-
-        /** Waits for results that must not be given up, even if the thread is interrupted. */
-        private static final class Uninterruptibly {
-            private Uninterruptibly() {}
-
-            /**
-             * The result; the thread stays interrupted if it was.
-             *
-             * @throws LatchkeyException as the stage failed
-             */
-            static <T> T get(CompletionStage<T> stage) {
-                try {
-                    return stage.toCompletableFuture().join();
-                } catch (CompletionException e) {
-                    Throwable cause = e.getCause();
-                    if (cause instanceof LatchkeyException known) {
-                        throw known;
-                    }
-                    throw new LatchkeyException(String.valueOf(cause), cause);
-                }
-            }
-        }
+        private record ThreadReadWriteLock(Lock readLock, Lock writeLock) implements ReadWriteLock {}
     }
 }

@@ -69,6 +69,7 @@ final class PermitAttempt extends Attempt<LockLease> implements EntryRequest.Ask
         if (!begin()) {
             return;
         }
+        queueLock.partOf(this);
         waitForLockFirst(queueLock.result(), entry -> onFirst(SingleLease.holdOf(entry)));
         if (queues.mayAskServers()) {
             new EntryRequest(queues, this, this).ask();
@@ -130,6 +131,8 @@ final class PermitAttempt extends Attempt<LockLease> implements EntryRequest.Ask
             queueLock.start();
         } else if (onlyIfFree()) {
             withdraw();
+        } else {
+            onBlocked();
         }
     }
 

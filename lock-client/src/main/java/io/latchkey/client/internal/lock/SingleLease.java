@@ -109,11 +109,17 @@ final class SingleLease implements LockLease {
 
     @Override
     public CompletionStage<Boolean> releaseAsync() {
-        return hold.queues.core.callbacks().publish(release());
+        return hold.queues.core.callbacks().publish(startRelease());
+    }
+
+    @Override
+    public boolean release() {
+        hold.queues.core.checkMayBlock();
+        return ReleaseWait.await(startRelease(), hold.queues.core.options().requestTimeout(), hold.token);
     }
 
     /** Completes on the loop. */
-    private CompletableFuture<Boolean> release() {
+    private CompletableFuture<Boolean> startRelease() {
         CompletableFuture<Boolean> mine = new CompletableFuture<>();
         CompletableFuture<Boolean> earlier = released.compareAndExchange(null, mine);
         if (earlier != null) {
@@ -167,7 +173,7 @@ final class SingleLease implements LockLease {
 
     @Override
     public void close() {
-        var unused = release();
+        var unused = startRelease();
     }
 
     @Override

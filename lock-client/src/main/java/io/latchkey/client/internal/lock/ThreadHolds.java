@@ -1,93 +1,143 @@
 package io.latchkey.client.internal.lock;
 
+import io.latchkey.client.LatchkeyException;
 import io.latchkey.client.LeaseLostException;
 import io.latchkey.client.LockLease;
+import io.latchkey.client.ServiceUnavailableException;
 import java.util.Map;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.UnaryOperator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * What the threads of one view hold of a lock: for each thread its lease, and how often it has entered as a writer and
- * as a reader.
+ * The leases and hold counts behind all {@link java.util.concurrent.locks.Lock} views of one client. A lock that is not
+ * held uses no memory. Thread-safe: each entry is accessed only by its own thread.
  */
 final class ThreadHolds {
-    /** The lease is a reader's if the thread has entered only as a reader. */
-    private record Held(LockLease lease, int alone, int shared) {
+    private static final Logger LOG = LoggerFactory.getLogger(ThreadHolds.class);
+
+    /** @param readWrite separates a mutex from the read-write lock of the same name: a mutex cannot be downgraded */
+    record Key(Thread thread, String name, boolean readWrite) {}
+
+    /** The lease is a read lease if the thread holds only the read lock. */
+    private static final class Held {
+        LockLease lease;
+        int exclusive;
+        int shared;
+        /** Whether {@link #isHeld} reported the loss, after which the thread may never call {@code unlock}. */
+        boolean lossReported;
+
+        Held(LockLease lease) {
+            this.lease = lease;
+        }
+
         int count(boolean asReader) {
-            return asReader ? shared : alone;
+            return asReader ? shared : exclusive;
         }
 
-        Held with(int more, boolean asReader) {
-            return new Held(lease, alone + (asReader ? 0 : more), shared + (asReader ? more : 0));
+        void add(int delta, boolean asReader) {
+            if (asReader) {
+                shared += delta;
+            } else {
+                exclusive += delta;
+            }
         }
     }
 
-    final String name;
-    private final UnaryOperator<LockLease> downgrade;
-    private final Map<Thread, Held> held = new ConcurrentHashMap<>();
+    private final Map<Key, Held> held = new ConcurrentHashMap<>();
 
-    /**
-     * Of a lock of that name.
-     *
-     * @param downgrade turns a writer's lease into a reader's
-     */
-    ThreadHolds(String name, UnaryOperator<LockLease> downgrade) {
-        this.name = name;
-        this.downgrade = downgrade;
-    }
-
-    /**
-     * Enters once more if this thread is in already; false if it is not.
-     *
-     * @throws LeaseLostException    if the lock was lost
-     * @throws IllegalStateException if it is in only as a reader, and wants to enter as a writer
-     */
-    boolean reenter(boolean asReader) {
-        Held mine = held.get(Thread.currentThread());
-        if (mine == null) {
-            return false;
-        }
-        if (!asReader && mine.alone() == 0) {
-            throw new IllegalStateException("this thread holds lock " + name
-                    + " as a reader: as a writer it would wait for itself for ever; unlock the read lock first");
-        }
-        mine.lease().ensureValid();
-        held.put(Thread.currentThread(), mine.with(1, asReader));
-        return true;
-    }
-
-    /** This thread has got the lock by that lease. */
-    void enter(LockLease lease, boolean asReader) {
-        held.put(Thread.currentThread(), new Held(lease, 0, 0).with(1, asReader));
-    }
-
-    /**
-     * Leaves once. When the thread has left as often as it entered, the lease is given back. When it is in only as a
-     * reader from now on, the lease is turned into a reader's.
-     *
-     * @return false if it is not in
-     * @throws LeaseLostException if the lock was lost
-     */
-    boolean leave(boolean asReader) {
-        Thread me = Thread.currentThread();
-        Held mine = held.get(me);
+    boolean isHeld(Key key, boolean asReader) {
+        Held mine = held.get(key);
         if (mine == null || mine.count(asReader) == 0) {
             return false;
         }
-        Held rest = mine.with(-1, asReader);
-        boolean valid = mine.lease().isValid();
-        if (rest.alone() + rest.shared() == 0) {
-            held.remove(me);
-            mine.lease().close();
-        } else if (valid && !asReader && rest.alone() == 0) {
-            held.remove(me); // if the downgrade fails, nothing is held
-            held.put(me, new Held(downgrade.apply(mine.lease()), 0, rest.shared()));
-        } else {
-            held.put(me, rest);
+        mine.lossReported = !mine.lease.isValid();
+        return !mine.lossReported;
+    }
+
+    /**
+     * Increments the hold count if the thread already holds the lock.
+     *
+     * @return false if the thread must acquire the lock
+     * @throws LeaseLostException if the lock was lost
+     * @throws IllegalStateException if the thread holds only the read lock and requests the write lock
+     */
+    boolean reenter(Key key, boolean asReader) {
+        Held mine = held.get(key);
+        if (mine == null) {
+            return false;
+        }
+        if (mine.lossReported) {
+            held.remove(key);
+            mine.lease.close();
+            return false;
+        }
+        if (!asReader && mine.exclusive == 0) {
+            throw new IllegalStateException("this thread holds lock " + key.name()
+                    + " as a reader, so as a writer it would wait for itself; unlock the read lock first");
+        }
+        mine.lease.ensureValid();
+        mine.add(1, asReader);
+        return true;
+    }
+
+    /** Records a newly acquired lease. */
+    void enter(Key key, LockLease lease, boolean asReader) {
+        SingleLease.holdOf(lease).bindToThread();
+        Held mine = new Held(lease);
+        mine.add(1, asReader);
+        held.put(key, mine);
+    }
+
+    /**
+     * Decrements the hold count. Releases the lease at zero, and downgrades it when only read holds remain.
+     *
+     * @return false if the thread does not hold the lock
+     * @throws LeaseLostException if the lock was lost
+     */
+    boolean leave(Key key, boolean asReader) {
+        Held mine = held.get(key);
+        if (mine == null || mine.count(asReader) == 0) {
+            return false;
+        }
+        mine.add(-1, asReader);
+        boolean valid = mine.lease.isValid();
+        if (mine.exclusive + mine.shared == 0) {
+            held.remove(key);
+            release(mine.lease, valid);
+        } else if (valid && !asReader && mine.exclusive == 0) {
+            held.remove(key); // nothing is held if the downgrade fails
+            mine.lease = downgrade(mine.lease);
+            held.put(key, mine);
         }
         if (!valid) {
-            throw new LeaseLostException("lock " + name + " had been lost before it was unlocked");
+            throw new LeaseLostException("lock " + key.name() + " had been lost before it was unlocked");
         }
         return true;
+    }
+
+    private static void release(LockLease lease, boolean valid) {
+        if (!valid) {
+            lease.close();
+            return;
+        }
+        try {
+            lease.release();
+        } catch (ServiceUnavailableException e) {
+            // The critical section completed under the lock, and throwing from unlock() would hide its outcome.
+            LOG.warn("unlock() returns without confirmation: {}", e.getMessage());
+        }
+    }
+
+    /** Not interruptible, like {@code unlock}. */
+    private static LockLease downgrade(LockLease writer) {
+        try {
+            return ((SingleLease) writer).downgrade().join();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof LatchkeyException known
+                    ? known
+                    : new LatchkeyException("cannot downgrade " + writer, e);
+        }
     }
 }

@@ -2,40 +2,56 @@ package io.latchkey.client.internal.lock;
 
 import io.latchkey.client.DLock;
 import io.latchkey.client.LockLease;
+import io.latchkey.protocol.EntryName.EntryKind;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.Lock;
 
-/** The {@link Lock} view: the thread that locks is the owner. */
+/** The {@link Lock} view of a lock, owned by the locking thread. Its state is in the client's {@link ThreadHolds}. */
 final class ThreadLock implements Lock {
     private final DLock source;
+    private final boolean readWrite;
     private final boolean asReader;
     private final ThreadHolds holds;
 
-    /** @param holds shared by all views that lock the same lock, as a writer or as a reader */
-    ThreadLock(DLock source, boolean asReader, ThreadHolds holds) {
+    ThreadLock(DLock source, EntryKind kind, ThreadHolds holds) {
         this.source = source;
-        this.asReader = asReader;
+        this.readWrite = kind != EntryKind.LOCK;
+        this.asReader = kind.shared();
         this.holds = holds;
     }
 
-    /** A view of a lock that has no readers. */
-    static ThreadLock of(DLock source) {
-        return new ThreadLock(source, false, new ThreadHolds(source.name(), lease -> lease));
+    private ThreadHolds.Key key() {
+        return new ThreadHolds.Key(Thread.currentThread(), source.name(), readWrite);
     }
 
-    @Override
-    public void lock() {
+    boolean isHeldByCurrentThread() {
+        return holds.isHeld(key(), asReader);
+    }
+
+    private interface Acquisition {
+        Optional<LockLease> acquire() throws InterruptedException;
+    }
+
+    private boolean enter(Acquisition acquisition) throws InterruptedException {
+        if (holds.reenter(key(), asReader)) {
+            return true;
+        }
+        Optional<LockLease> lease = acquisition.acquire();
+        lease.ifPresent(granted -> holds.enter(key(), granted, asReader));
+        return lease.isPresent();
+    }
+
+    private boolean enterUninterruptibly(Acquisition acquisition) {
         boolean interrupted = false;
         try {
             while (true) {
                 try {
-                    lockInterruptibly();
-                    return;
+                    return enter(acquisition);
                 } catch (InterruptedException e) {
-                    interrupted = true; // this method is not interruptible: try again, tell the caller afterwards
+                    interrupted = true;
                 }
             }
         } finally {
@@ -46,37 +62,30 @@ final class ThreadLock implements Lock {
     }
 
     @Override
+    public void lock() {
+        enterUninterruptibly(() -> Optional.of(source.acquire()));
+    }
+
+    @Override
     public void lockInterruptibly() throws InterruptedException {
-        if (!holds.reenter(asReader)) {
-            holds.enter(source.acquire(), asReader);
-        }
+        enter(() -> Optional.of(source.acquire()));
     }
 
     @Override
     public boolean tryLock() {
-        try {
-            return holds.reenter(asReader) || entered(source.tryAcquire());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return false;
-        }
+        return enterUninterruptibly(source::tryAcquire);
     }
 
     @Override
     public boolean tryLock(long time, TimeUnit unit) throws InterruptedException {
-        return holds.reenter(asReader) || entered(source.tryAcquire(Duration.ofNanos(Math.max(0, unit.toNanos(time)))));
-    }
-
-    private boolean entered(Optional<LockLease> lease) {
-        lease.ifPresent(granted -> holds.enter(granted, asReader));
-        return lease.isPresent();
+        return enter(() -> source.tryAcquire(Duration.ofNanos(Math.max(0, unit.toNanos(time)))));
     }
 
     @Override
     public void unlock() {
-        if (!holds.leave(asReader)) {
+        if (!holds.leave(key(), asReader)) {
             throw new IllegalMonitorStateException(
-                    "lock " + holds.name + " is not held by this thread" + (asReader ? " as a reader" : ""));
+                    "lock " + source.name() + " is not held by this thread" + (asReader ? " as a reader" : ""));
         }
     }
 

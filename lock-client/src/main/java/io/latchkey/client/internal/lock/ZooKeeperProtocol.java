@@ -189,6 +189,7 @@ final class ZooKeeperProtocol implements LockAttempt.QueueProtocol {
                 watch(path.entry(predecessor.name()));
             }
             watchOwn();
+            attempt.onBlocked();
         }
     }
 

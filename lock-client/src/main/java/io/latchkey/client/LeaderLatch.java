@@ -1,0 +1,180 @@
+package io.latchkey.client;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A {@link LeaderElection} with the interface of Curator's {@code LeaderLatch}. The latch leads until it is closed or
+ * loses its session, and rejoins the election after a loss. Thread-safe.
+ *
+ * <pre>{@code
+ * try (LeaderLatch latch = client.leaderLatch("scheduler")) {
+ *     latch.start();
+ *     latch.await();
+ *     while (latch.hasLeadership()) {
+ *         runNextJob();
+ *     }
+ * }
+ * }</pre>
+ */
+public final class LeaderLatch implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(LeaderLatch.class);
+
+    private final LeaderElection election;
+    private final Executor executor;
+    private final CopyOnWriteArrayList<LeaderLatchListener> listeners = new CopyOnWriteArrayList<>();
+    private final ReentrantLock guard = new ReentrantLock();
+    private final Condition changed = guard.newCondition();
+    private volatile @Nullable Leadership term;
+
+    /**
+     * Creates a latch that takes ownership of an idle candidate. {@link LockClient#leaderLatch} uses the defaults.
+     *
+     * @param executor runs the listeners
+     */
+    public LeaderLatch(LeaderElection election, Executor executor) {
+        this.election = Objects.requireNonNull(election, "election");
+        this.executor = Objects.requireNonNull(executor, "executor");
+    }
+
+    /**
+     * Joins the election without blocking.
+     *
+     * @throws IllegalStateException if the latch is already started or closed
+     */
+    public void start() {
+        election.join(new Dispatcher(), executor);
+    }
+
+    /** Returns whether this latch currently leads. Does not contact a server; see {@link Leadership#isValid}. */
+    public boolean hasLeadership() {
+        return leadership().isPresent();
+    }
+
+    /** Returns the current term, which carries the fencing token, or empty if this latch does not lead. */
+    public Optional<Leadership> leadership() {
+        return Optional.ofNullable(term).filter(Leadership::isValid);
+    }
+
+    /**
+     * Blocks until this latch leads.
+     *
+     * @throws IllegalStateException if the latch is not started, or is closed before it leads
+     */
+    public void await() throws InterruptedException {
+        if (!await(Long.MAX_VALUE, TimeUnit.NANOSECONDS)) {
+            throw new IllegalStateException("leader latch '" + election.name() + "' is closed");
+        }
+    }
+
+    /** Equivalent to {@link #await(long, TimeUnit)}. */
+    public boolean await(Duration timeout) throws InterruptedException {
+        return await(TimeUnit.NANOSECONDS.convert(timeout), TimeUnit.NANOSECONDS);
+    }
+
+    /**
+     * Blocks until this latch leads, the timeout elapses or the latch is closed.
+     *
+     * @return whether this latch leads
+     * @throws IllegalStateException if the latch is not started
+     */
+    public boolean await(long timeout, TimeUnit unit) throws InterruptedException {
+        if (election.state() == LeaderElection.State.IDLE) {
+            throw new IllegalStateException("leader latch '" + election.name() + "' must be started before await");
+        }
+        long nanos = unit.toNanos(timeout);
+        guard.lockInterruptibly();
+        try {
+            while (!hasLeadership()) {
+                if (nanos <= 0 || election.state() == LeaderElection.State.CLOSED) {
+                    return false;
+                }
+                nanos = changed.awaitNanos(nanos);
+            }
+            return true;
+        } finally {
+            guard.unlock();
+        }
+    }
+
+    /** Adds a listener for future terms. Add listeners before {@link #start} to receive the first term. */
+    public void addListener(LeaderLatchListener listener) {
+        listeners.addIfAbsent(Objects.requireNonNull(listener, "listener"));
+    }
+
+    /** Removes a listener. */
+    public void removeListener(LeaderLatchListener listener) {
+        listeners.remove(listener);
+    }
+
+    /**
+     * Leaves the election. A leader blocks until its listeners have returned, at most for the
+     * {@link LeaderElection#withStopTimeout stop timeout} (default 10 seconds), and then until a server confirms or
+     * the session ends. Not interruptible. Idempotent. Must not be called on the client's event loop.
+     *
+     * @throws ServiceUnavailableException if the servers reject the resignation; the client keeps retrying
+     */
+    @Override
+    public void close() {
+        var closed = election.closeAsync().toCompletableFuture();
+        setTerm(null);
+        try {
+            closed.join();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof LatchkeyException known ? known : e;
+        }
+    }
+
+    private void setTerm(@Nullable Leadership current) {
+        guard.lock();
+        try {
+            term = current;
+            changed.signalAll();
+        } finally {
+            guard.unlock();
+        }
+    }
+
+    private final class Dispatcher implements LeadershipListener {
+        /** The listeners that received {@code isLeader} in the current term. */
+        private final List<LeaderLatchListener> notified = new ArrayList<>();
+
+        @Override
+        public void onElected(Leadership leadership) {
+            setTerm(leadership);
+            for (LeaderLatchListener listener : listeners) {
+                if (leadership.isValid()) {
+                    notified.add(listener);
+                    invoke(listener::isLeader);
+                }
+            }
+        }
+
+        @Override
+        public void onLost(Leadership leadership, LossReason reason) {
+            setTerm(null);
+            notified.stream().filter(listeners::contains).forEach(listener -> invoke(listener::notLeader));
+            notified.clear();
+        }
+
+        private void invoke(Runnable call) {
+            try {
+                call.run();
+            } catch (RuntimeException e) {
+                LOG.error("A listener of leader latch '{}' failed", election.name(), e);
+            }
+        }
+    }
+}
