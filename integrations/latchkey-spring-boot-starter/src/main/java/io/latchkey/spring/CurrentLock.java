@@ -4,50 +4,72 @@ import io.latchkey.client.FencingToken;
 import io.latchkey.client.LockLease;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The lock under which a {@link Locked} method runs, as a bean for the method:
+ * A bean that gives a {@link Locked} method access to its lock. Thread-safe.
  *
  * <pre>{@code
  * @Locked("orders/#{#id}")
  * public void ship(long id) {
- *     store.save(id, lock.token());    // the store refuses a smaller token than it has seen
+ *     store.save(id, lock.token());    // the store rejects stale fencing tokens
  * }
  * }</pre>
+ *
+ * <p>The lock is bound to the thread that runs the method body, so an asynchronous method must read it before it
+ * returns. Reactive operators and coroutines find the lease in the Reactor context, under the key
+ * {@code LockLease.class}.
  */
 public final class CurrentLock {
-    private final ThreadLocal<Deque<LockLease>> leases = ThreadLocal.withInitial(ArrayDeque::new);
+    @SuppressWarnings("ThreadLocalUsage") // one per application context, and removed when empty
+    private final ThreadLocal<@Nullable Deque<HeldLock>> calls = new ThreadLocal<>();
 
     CurrentLock() {}
 
     /**
-     * The lease of the innermost {@link Locked} method that runs on this thread. It is given back when the method ends.
+     * Returns the lease of the innermost {@link Locked} method on this thread. Do not close it.
      *
-     * @throws IllegalStateException if no such method runs on this thread
+     * @throws IllegalStateException if no such method is running on this thread
      */
     public LockLease lease() {
-        LockLease lease = leases.get().peek();
-        if (lease == null) {
-            leases.remove();
+        Deque<HeldLock> mine = calls.get();
+        if (mine == null) {
             throw new IllegalStateException("no @Locked method runs on this thread");
         }
-        return lease;
+        return mine.getFirst().lease();
     }
 
-    /** Its fencing token, for a store that refuses tokens of former holders. As {@link #lease}. */
+    /**
+     * Returns the fencing token of the {@link #lease}.
+     *
+     * @throws IllegalStateException if no {@link Locked} method is running on this thread
+     */
     public FencingToken token() {
         return lease().token();
     }
 
-    void enter(LockLease lease) {
-        leases.get().push(lease);
+    /** Returns the locks of all {@link Locked} methods on this thread, innermost first. */
+    List<HeldLock> all() {
+        Deque<HeldLock> mine = calls.get();
+        return mine == null ? List.of() : List.copyOf(mine);
+    }
+
+    void enter(HeldLock lock) {
+        Deque<HeldLock> mine = calls.get();
+        if (mine == null) {
+            mine = new ArrayDeque<>();
+            calls.set(mine);
+        }
+        mine.push(lock);
     }
 
     void leave() {
-        Deque<LockLease> mine = leases.get();
-        mine.pop();
-        if (mine.isEmpty()) {
-            leases.remove();
+        Deque<HeldLock> mine = calls.get();
+        if (mine == null || mine.size() == 1) {
+            calls.remove();
+        } else {
+            mine.pop();
         }
     }
 }

@@ -14,31 +14,31 @@ import org.springframework.integration.support.locks.RenewableLockRegistry;
 import org.springframework.integration.util.UUIDConverter;
 
 /**
- * The locks that Spring Integration asks for. A lock is reentrant for its thread, even if the thread obtains it again
- * by an equal key. Locks that nobody holds take no memory, so there may be any number of keys. Any thread.
- *
- * <p>If a lock was lost with its session, it throws {@link LeaseLostException} when it is entered again or unlocked.
+ * A Spring Integration lock registry. Locks are reentrant per thread, also when obtained again with an equal key, and
+ * behave like {@link io.latchkey.client.DLock#asLock}: {@code unlock()} waits for the server's confirmation, and
+ * reentering or unlocking a lost lock throws {@link LeaseLostException}. A lock that is not held uses no memory, so the
+ * number of keys is unlimited. Thread-safe.
  */
 public final class LatchkeyLockRegistry implements RenewableLockRegistry {
     private final Supplier<LockClient> client;
     private final String prefix;
-    /** By who has locked what. Locks that nobody holds take no memory. */
+    /** The locks that are currently held. */
     private final Map<ThreadAndKey, Held> held = new ConcurrentHashMap<>();
 
     private record ThreadAndKey(Thread thread, String key) {}
 
     /**
-     * What a thread holds.
+     * A lock that a thread holds.
      *
-     * @param view    of the client, which knows only what was locked by it
-     * @param entries how often the thread has entered
+     * @param view    the client's view of the lock
+     * @param entries the thread's hold count
      */
     private record Held(Lock view, int entries) {}
 
     /**
-     * Uses a client that the caller owns and closes.
+     * Creates a registry on a client that the caller owns and closes.
      *
-     * @param prefix goes before the names of the locks, like {@code orders/files}
+     * @param prefix the prefix of all lock names, such as {@code orders/files}
      */
     public LatchkeyLockRegistry(LockClient client, String prefix) {
         this(() -> client, prefix);
@@ -51,11 +51,11 @@ public final class LatchkeyLockRegistry implements RenewableLockRegistry {
     }
 
     /**
-     * A lock by its key.
+     * Returns the lock for a key.
      *
-     * @param key text, a number, an enum or a {@link UUID}, which is the name of the lock; or any other object that can
-     *            be serialized: objects with the same bytes mean the same lock
-     * @throws IllegalArgumentException if it is none of these
+     * @param key a string, number, enum or {@link UUID}, which becomes the lock name; or any other serializable object,
+     *     whose serialized form identifies the lock
+     * @throws IllegalArgumentException if the key is none of these
      */
     @Override
     public Lock obtain(Object key) {
@@ -73,11 +73,11 @@ public final class LatchkeyLockRegistry implements RenewableLockRegistry {
     }
 
     /**
-     * Makes sure that this thread holds the lock. It renews nothing, since a lock is held until it is unlocked, as long
-     * as the application lives and has a connection.
+     * Checks that this thread holds the lock. Nothing needs renewing: a lock is held until it is unlocked or the
+     * session expires.
      *
-     * @throws IllegalStateException if this thread does not hold it
-     * @throws LeaseLostException    if it was lost
+     * @throws IllegalStateException if this thread does not hold the lock
+     * @throws LeaseLostException if the lock was lost
      */
     @Override
     public void renewLock(Object key) {
@@ -90,7 +90,7 @@ public final class LatchkeyLockRegistry implements RenewableLockRegistry {
         }
     }
 
-    /** As {@link #renewLock(Object)}. Spring Integration 7 has this method too. */
+    /** Equivalent to {@link #renewLock(Object)}; declared by Spring Integration 7. */
     public void renewLock(Object key, Duration timeToLive) {
         renewLock(key);
     }
@@ -99,7 +99,7 @@ public final class LatchkeyLockRegistry implements RenewableLockRegistry {
         return new ThreadAndKey(Thread.currentThread(), key);
     }
 
-    /** It has no state, so two objects with the same key are the same lock. */
+    /** Stateless, so two objects with the same key are the same lock. */
     private final class RegistryLock implements Lock {
         private final String key;
 
@@ -107,7 +107,7 @@ public final class LatchkeyLockRegistry implements RenewableLockRegistry {
             this.key = key;
         }
 
-        /** By which this thread has locked it, or can. */
+        /** Returns the view that this thread holds, or a new one. */
         private Lock view() {
             Held mine = held.get(mine(key));
             if (mine != null) {
@@ -140,12 +140,12 @@ public final class LatchkeyLockRegistry implements RenewableLockRegistry {
 
         @Override
         public boolean tryLock() {
-            try {
-                return tryLock(0, TimeUnit.NANOSECONDS);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                return false;
+            Lock view = view();
+            boolean locked = view.tryLock();
+            if (locked) {
+                entered(view);
             }
+            return locked;
         }
 
         @Override

@@ -1,13 +1,11 @@
 package io.latchkey.spring;
 
 import io.latchkey.client.LockClient;
-import java.io.Serial;
-import java.util.function.Supplier;
-import org.springframework.aop.framework.autoproxy.AbstractBeanFactoryAwareAdvisingPostProcessor;
-import org.springframework.aop.support.DefaultPointcutAdvisor;
-import org.springframework.aop.support.annotation.AnnotationMatchingPointcut;
+import java.time.Duration;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -26,8 +24,26 @@ class LockBeansConfiguration {
     }
 
     @Bean
-    Candidate latchkeyCandidate(LatchkeyProperties properties, LockClients clients, ApplicationEventPublisher events) {
-        return new Candidate(properties.elections(), clients, events);
+    Elections latchkeyElections(LatchkeyProperties properties) {
+        return new Elections(properties.elections());
+    }
+
+    @Bean
+    Candidate latchkeyCandidate(
+            Elections elections,
+            LockClients clients,
+            ApplicationEventPublisher events,
+            Candidate.Handover handover,
+            Environment environment) {
+        Duration stopTimeout = Binder.get(environment)
+                .bind("spring.lifecycle.timeout-per-shutdown-phase", Duration.class)
+                .orElseGet(() -> Duration.ofSeconds(30));
+        return new Candidate(elections, clients, events, handover, stopTimeout);
+    }
+
+    @Bean
+    Candidate.Handover latchkeyLeadershipHandover() {
+        return new Candidate.Handover();
     }
 
     @Bean
@@ -39,28 +55,21 @@ class LockBeansConfiguration {
     @Bean
     @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
     static LockedPostProcessor latchkeyLockedPostProcessor(
-            LockClients clients, CurrentLock current, Environment environment) {
+            ConfigurableListableBeanFactory beans, LockClients clients, CurrentLock current, Environment environment) {
+        // Bound directly: a post-processor must not depend on the LatchkeyProperties bean.
+        Binder properties = Binder.get(environment);
+        LockedValidator.Mode mode = properties
+                .bind(LockedValidator.PROPERTY, LockedValidator.Mode.class)
+                .orElseGet(() -> LockedValidator.Mode.FAIL);
+        Duration requestTimeout =
+                properties.bind("latchkey.request-timeout", Duration.class).orElseGet(() -> Duration.ofSeconds(10));
+        LockedMethods methods = new LockedMethods(beans);
+        LockedValidator validator = new LockedValidator(beans, methods, mode);
         return new LockedPostProcessor(
-                clients::client,
-                current,
+                beans,
+                methods,
+                validator,
+                new LockedInterceptor(clients, current, methods, validator, requestTimeout),
                 environment.getProperty("spring.aop.proxy-target-class", Boolean.class, true));
-    }
-
-    /**
-     * Puts {@link LockedInterceptor} around beans that have methods with {@link Locked}. It goes outside of
-     * transactions, so that these end while the lock is held. It goes inside of {@code @Async}, so that the thread that
-     * works also holds the lock.
-     */
-    private static final class LockedPostProcessor extends AbstractBeanFactoryAwareAdvisingPostProcessor {
-        @Serial
-        private static final long serialVersionUID = 1L;
-
-        LockedPostProcessor(Supplier<LockClient> client, CurrentLock current, boolean proxyTargetClass) {
-            this.advisor = new DefaultPointcutAdvisor(
-                    new AnnotationMatchingPointcut(null, Locked.class, true), new LockedInterceptor(client, current));
-            setProxyTargetClass(proxyTargetClass);
-            setBeforeExistingAdvisors(true);
-            setOrder(LOWEST_PRECEDENCE - 1); // the processor of @Async has the lowest precedence
-        }
     }
 }

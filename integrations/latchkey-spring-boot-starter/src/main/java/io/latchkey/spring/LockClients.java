@@ -4,32 +4,41 @@ import io.latchkey.client.LockClient;
 import io.latchkey.client.LockUsage;
 import java.nio.charset.StandardCharsets;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.springframework.beans.factory.ObjectProvider;
 
 /**
- * The application's lock client. Our own client is not fetched as a bean: while it connects, Spring would let all
- * others wait that need a bean.
+ * Provides the application's lock client. The starter's own client is not fetched as a bean, because Spring would block
+ * all other bean lookups while it connects.
  *
- * @param ours   our own client; missing if the application defines a client itself
+ * @param ours the starter's client; absent if the application defines its own
  * @param theirs the client as a bean
  */
 record LockClients(ObjectProvider<LazyClient<LockClient>> ours, ObjectProvider<LockClient> theirs) {
 
-    /** The client; waits while it connects. */
+    /** Returns the client, blocking while it connects. */
     LockClient client() {
         LazyClient<LockClient> lazy = ours.getIfAvailable();
         return lazy == null ? theirs.getObject() : lazy.client();
     }
 
-    /** What the client does, in numbers. Does not connect it. */
+    /** Returns the client without blocking. The result is shared and must not be cancelled. */
+    CompletableFuture<LockClient> clientAsync() {
+        LazyClient<LockClient> lazy = ours.getIfAvailable();
+        return lazy == null
+                ? CompletableFuture.completedFuture(theirs.getObject())
+                : lazy.open().toCompletableFuture();
+    }
+
+    /** Returns the client's usage statistics without connecting it. */
     LockUsage usage() {
         LazyClient<LockClient> lazy = ours.getIfAvailable();
         LockClient client = lazy == null ? theirs.getIfAvailable() : lazy.ifOpen();
         return client == null ? LockUsage.none() : client.usage();
     }
 
-    /** Calls back when there is a connection. */
+    /** Invokes the callback once the client is connected. */
     void onceOpen(Consumer<LockClient> then) {
         LazyClient<LockClient> lazy = ours.getIfAvailable();
         if (lazy == null) {
@@ -40,8 +49,8 @@ record LockClients(ObjectProvider<LazyClient<LockClient>> ours, ObjectProvider<L
     }
 
     /**
-     * The name below a prefix, if the client accepts it. Otherwise, as for a name that begins with a slash, a UUID that
-     * is computed from the name, and so is the same in every application.
+     * Returns {@code prefix/name} if that is a valid lock name. Otherwise the name is replaced by a UUID derived from
+     * it, which is the same in every instance.
      */
     static String lockName(String prefix, String name, LockClient client) {
         String plain = prefix + "/" + name;

@@ -3,12 +3,12 @@ package io.latchkey.spring;
 import io.latchkey.client.LatchkeyException;
 import java.io.Serial;
 
-/** Somebody else held the lock as long as a {@link Locked} method was willing to wait; it was not called. */
+/** Thrown instead of calling a {@link Locked} method whose lock was still held after {@link Locked#waitAtMost}. */
 public class LockHeldException extends LatchkeyException {
     @Serial
     private static final long serialVersionUID = 1L;
 
-    /** With a message for people. */
+    /** Creates an exception with the given message. */
     public LockHeldException(String message) {
         super(message);
     }

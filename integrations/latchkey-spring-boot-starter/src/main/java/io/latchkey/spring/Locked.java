@@ -7,8 +7,7 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Runs a method of a bean while it holds a lock. A transaction of the method begins after the lock is there and ends
- * before it is given back. A thread that holds the lock by such a method may call others with the same lock.
+ * Runs a bean method under a distributed lock.
  *
  * <pre>{@code
  * @Locked("orders/#{#id}")
@@ -19,49 +18,59 @@ import java.lang.annotation.Target;
  * public void report() { ... }
  * }</pre>
  *
- * <p>As with all annotations for which Spring wraps a bean, a call that the bean makes to itself takes no lock.
+ * <p>The lock is held until the method returns and the transaction in which it runs, its own or its caller's,
+ * completes. For a method that returns {@code CompletionStage}, {@code CompletableFuture}, {@code Mono}, {@code Flux},
+ * {@code Publisher} or Kotlin's {@code Flow}, and for a Kotlin suspending function, it is held until the result
+ * completes or is cancelled. Nested {@code @Locked} methods with the same lock name are reentrant.
+ *
+ * <p>Annotated methods are validated at startup, which fails if one would run without its lock: for example a private,
+ * static or final method, or one that returns another deferred type. Set {@code latchkey.locked.validation=warn} to log
+ * a warning instead. As with all proxy-based annotations, a call from the bean to itself bypasses the lock; startup logs a warning for the direct calls that it finds.
  */
 @Documented
 @Target(ElementType.METHOD)
 @Retention(RetentionPolicy.RUNTIME)
 public @interface Locked {
 
-    /** What to do when somebody else holds the lock until the wait is over. */
+    /** The action when another holder still has the lock after {@link Locked#waitAtMost}. */
     enum IfHeld {
-        /** Throws {@link LockHeldException}. */
+        /** Fails with {@link LockHeldException}. */
         FAIL,
-        /** Does not call the method, which returns null then. */
+        /** Skips the method. The result is null, a stage that completes with null, or an empty publisher. */
         SKIP
     }
 
-    /** What to do when the lock is lost while the method runs, since others may have it then. */
+    /** The action when the lock is lost while the method runs, in which case another client may hold it. */
     enum IfLost {
-        /** The method ends as if nothing had been; a line in the log tells of it. */
+        /** Logs a warning and returns the method's result. */
         WARN,
         /**
-         * When the method has ended, {@link io.latchkey.client.LeaseLostException} is thrown in place of its result.
+         * Fails with {@link io.latchkey.client.LeaseLostException} when the method finishes, and rolls back a
+         * transaction that would commit after the loss is known.
          */
         FAIL,
-        /** As {@link #FAIL}; and the method's thread is interrupted at once. */
+        /** Like {@link #FAIL}, and immediately interrupts the method's thread or cancels its asynchronous result. */
         INTERRUPT
     }
 
     /**
-     * The name of the lock; {@code #{...}} is an expression of Spring's language, {@code #id} the parameter of that
-     * name.
+     * The lock name. {@code ${...}} is a property placeholder, resolved once at startup. {@code #{...}} is a SpEL
+     * expression, evaluated for each call, in which {@code #id} is the parameter {@code id} and {@code @name} is a
+     * bean. Its value must not be null and must have a stable text form.
      */
     String value();
 
     /**
-     * How long to wait, like {@code 500ms}, {@code 5s} or {@code 0s}. Empty: as long as it takes, also while no server
-     * answers. If none answers at the end of the time, it is asked for as long as {@code latchkey.request-timeout}
-     * whether the lock is free.
+     * The maximum time to wait for the lock, such as {@code 500ms}, {@code 5s} or {@code 0s}; a plain number is in
+     * milliseconds. Supports placeholders and expressions like {@link #value}. By default the call waits indefinitely,
+     * also through outages. If no server responds when the wait elapses, the call retries for
+     * {@code latchkey.request-timeout} instead of treating the lock as held.
      */
     String waitAtMost() default "";
 
-    /** What to do when the wait is over. */
+    /** The action when the wait elapses. */
     IfHeld ifHeld() default IfHeld.FAIL;
 
-    /** What to do when the lock is lost while the method runs. */
+    /** The action when the lock is lost while the method runs. */
     IfLost ifLost() default IfLost.WARN;
 }

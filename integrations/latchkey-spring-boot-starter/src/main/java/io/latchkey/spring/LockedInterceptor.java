@@ -6,138 +6,178 @@ import io.latchkey.client.LeaseLostException;
 import io.latchkey.client.LockClient;
 import io.latchkey.client.LockLease;
 import io.latchkey.client.LockUnavailableException;
-import java.lang.reflect.Method;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.Future;
-import java.util.function.Supplier;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.aop.support.AopUtils;
-import org.springframework.boot.convert.DurationStyle;
-import org.springframework.context.expression.MethodBasedEvaluationContext;
-import org.springframework.core.DefaultParameterNameDiscoverer;
-import org.springframework.core.annotation.AnnotatedElementUtils;
-import org.springframework.expression.Expression;
-import org.springframework.expression.ParserContext;
-import org.springframework.expression.common.CompositeStringExpression;
-import org.springframework.expression.spel.standard.SpelExpressionParser;
+import org.springframework.aop.ProxyMethodInvocation;
 
-/** Calls a method with {@link Locked} while it holds the lock. */
+/** Calls a {@link Locked} method under its lock. Reactive methods are delegated to {@link ReactiveLocking}. */
 final class LockedInterceptor implements MethodInterceptor {
+    static final boolean TRANSACTIONS_PRESENT =
+            ResultKind.isPresent("org.springframework.transaction.support.TransactionSynchronizationManager");
+
     private static final Logger LOG = LoggerFactory.getLogger(LockedInterceptor.class);
+    private static final String HELD_ATTRIBUTE = HeldLock.class.getName();
 
-    private final Supplier<LockClient> client;
+    private final LockClients clients;
     private final CurrentLock current;
-    private final ConcurrentMap<Method, LockedMethod> methods = new ConcurrentHashMap<>();
-    /**
-     * The locks that this thread holds by such methods. Without this, a method that calls another one with the same
-     * lock would wait for itself.
-     */
-    private final ThreadLocal<Map<String, LockLease>> held = ThreadLocal.withInitial(HashMap::new);
+    private final LockedMethods methods;
+    private final LockedValidator validator;
+    private final Duration releaseTimeout;
+    private final @Nullable TransactionLocks transactions;
+    private final @Nullable ReactiveLocking reactive;
 
-    LockedInterceptor(Supplier<LockClient> client, CurrentLock current) {
-        this.client = client;
+    /** @param releaseTimeout how long the result of an asynchronous method waits for the release to be confirmed */
+    LockedInterceptor(
+            LockClients clients,
+            CurrentLock current,
+            LockedMethods methods,
+            LockedValidator validator,
+            Duration releaseTimeout) {
+        this.clients = clients;
         this.current = current;
+        this.methods = methods;
+        this.validator = validator;
+        this.releaseTimeout = releaseTimeout;
+        this.transactions = TRANSACTIONS_PRESENT ? new TransactionLocks(current) : null;
+        this.reactive = ResultKind.REACTOR_PRESENT
+                ? new ReactiveLocking(clients, current, this::heldByThread, releaseTimeout)
+                : null;
+    }
+
+    void onBeanCreated(Object bean) {
+        if (transactions != null) {
+            transactions.listenTo(bean);
+        }
     }
 
     @Override
     public @Nullable Object invoke(MethodInvocation call) throws Throwable {
-        Object bean = call.getThis();
-        Method method = AopUtils.getMostSpecificMethod(call.getMethod(), bean == null ? null : bean.getClass());
-        LockedMethod locked = methods.computeIfAbsent(method, LockedMethod::new);
-        String name = locked.lockName(bean, call.getArguments());
-        LockLease outer = held.get().get(name);
-        if (outer != null) {
-            outer.ensureValid();
-            return callUnder(outer, call);
+        LockedMethod method = methods.get(call);
+        if (method.kind().isReactive()) {
+            return Objects.requireNonNull(reactive).invoke(method, (ProxyMethodInvocation) call);
         }
-        Optional<LockLease> lease = ask(client.get().lock(name).throughOutages(), locked.options);
+        if (method.kind() != ResultKind.STAGE) {
+            return invokeBlocking(method, call);
+        }
+        try {
+            Object stage = invokeBlocking(method, call);
+            return stage != null ? stage : CompletableFuture.completedFuture(null);
+        } catch (LockHeldException | LockUnavailableException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+
+    /** The innermost advice: ties the lock to the transaction in which the method body runs. */
+    @Nullable
+    Object invokeBody(MethodInvocation call) throws Throwable {
+        LockedMethod method = methods.get(call);
+        if (method.kind().isReactive()) {
+            return Objects.requireNonNull(reactive).invokeBody(method, (ProxyMethodInvocation) call);
+        }
+        if (transactions != null
+                && ((ProxyMethodInvocation) call).getUserAttribute(HELD_ATTRIBUTE) instanceof HeldLock held) {
+            transactions.holdUntilCompletion(held);
+        }
+        return call.proceed();
+    }
+
+    /** Returns a share of the named lock if a method or transaction on this thread holds it. */
+    private Optional<HeldLock> heldByThread(String name) {
+        return current.all().stream()
+                .filter(held -> held.name().equals(name))
+                .findFirst()
+                .or(() -> transactions == null ? Optional.empty() : transactions.find(name));
+    }
+
+    /**
+     * The client attributes a lease to a thread only while the acquiring method is on its stack, and deadlock detection
+     * depends on that. So this one method both acquires the lock and calls the target.
+     */
+    private @Nullable Object invokeBlocking(LockedMethod method, MethodInvocation call) throws Throwable {
+        LockedMethod.Request request = method.evaluate(call);
+        AcquireOptions options = request.options();
+        LockClient client = clients.client();
+        String name = request.name().toName(client);
+        Optional<LockLease> lease =
+                heldByThread(name).map(outer -> outer.lease().reenter());
+        if (lease.isEmpty()) {
+            DLock lock = client.lock(name).throughOutages();
+            try {
+                try {
+                    lease = lock.tryAcquire(options);
+                } catch (LockUnavailableException e) {
+                    if (!retriesAfterOutage(options)) {
+                        throw e;
+                    }
+                    lock.inspect(); // returns when a server responds
+                    lease = lock.tryAcquire(options);
+                }
+            } catch (InterruptedException e) {
+                throw interrupted(call, name, e);
+            }
+        }
         if (lease.isPresent()) {
-            return callWith(lease.get(), name, locked, call);
+            return callAndRelease(new HeldLock(name, method, lease.get()), call);
         }
-        if (locked.skips()) {
-            LOG.debug("{} is skipped, as somebody else holds the lock {}", locked, name);
+        if (method.skips()) {
+            LOG.debug("Skipping {} because lock {} is held", method, name);
             return null;
         }
-        throw new LockHeldException("somebody else held the lock " + name + " for " + locked.options.waitAtMost()
-                + ", so " + locked + " was not called");
+        throw method.heldException(name, options.waitAtMost());
     }
 
-    /** While servers elect a leader, no instance of the application gets an answer. This is no reason to skip a job. */
-    private static Optional<LockLease> ask(DLock lock, AcquireOptions options) throws InterruptedException {
+    /** A timed wait can end during a server election, which must not make every instance skip a job. */
+    static boolean retriesAfterOutage(AcquireOptions options) {
+        return options.waitAtMost() != null && !options.waitAtMost().isZero();
+    }
+
+    private static Exception interrupted(MethodInvocation call, String name, InterruptedException cause) {
+        Thread.currentThread().interrupt();
+        boolean declared = Arrays.stream(call.getMethod().getExceptionTypes()).anyMatch(type -> type.isInstance(cause));
+        return declared ? cause : new LockUnavailableException("interrupted while waiting for lock " + name, cause);
+    }
+
+    private @Nullable Object callAndRelease(HeldLock held, MethodInvocation call) throws Throwable {
+        boolean deferred = false;
         try {
-            return lock.tryAcquire(options);
-        } catch (LockUnavailableException e) {
-            if (options.waitAtMost() == null || options.waitAtMost().isZero()) {
-                throw e;
+            ((ProxyMethodInvocation) call).setUserAttribute(HELD_ATTRIBUTE, held);
+            Object result = held.method().interruptsIfLost() ? callInterruptibly(held, call) : call(held, call);
+            if (result instanceof CompletionStage<?> stage
+                    && held.method().returnType().isAssignableFrom(CompletableFuture.class)) {
+                CompletableFuture<?> released = releaseOnCompletion(held, stage);
+                deferred = true;
+                return released;
             }
-            lock.inspect(); // returns when a server answers
-            return lock.tryAcquire(options); // what the first try may have left in the queue goes meanwhile
-        }
-    }
-
-    private @Nullable Object callWith(LockLease lease, String name, LockedMethod locked, MethodInvocation call)
-            throws Throwable {
-        Map<String, LockLease> mine = held.get();
-        mine.put(name, lease);
-        try (lease) {
-            Object result = locked.ifLost() == Locked.IfLost.INTERRUPT
-                    ? callInterruptibly(lease, call)
-                    : callUnder(lease, call);
-            if (!lease.isValid()) {
-                tellLoss(name, locked);
+            if (result != null && held.method().kind() == ResultKind.VALUE && isUnfinished(result)) {
+                validator.rejectResult(held.method(), result);
             }
+            held.checkNotLost();
             return result;
         } finally {
-            mine.remove(name);
-            if (mine.isEmpty()) {
-                held.remove();
+            if (!deferred) {
+                held.release();
             }
         }
     }
 
-    private static void tellLoss(String name, LockedMethod locked) {
-        String loss =
-                "the lock " + name + " was lost while " + locked + " ran; others may have had it at the same time";
-        if (locked.ifLost() != Locked.IfLost.WARN) {
-            throw new LeaseLostException(loss);
-        }
-        LOG.warn(loss);
+    private static boolean isUnfinished(Object result) {
+        return result instanceof Future<?> future ? !future.isDone() : ResultKind.isDeferred(result.getClass());
     }
 
-    /** The work may end by the interrupt; then the loss is the reason to tell. */
-    private @Nullable Object callInterruptibly(LockLease lease, MethodInvocation call) throws Throwable {
-        InterruptedWork work = new InterruptedWork();
-        boolean unused = work.begin();
-        lease.onLost(
-                reason -> {
-                    var unusedEnd = work.stop();
-                },
-                Runnable::run);
-        try {
-            return callUnder(lease, call);
-        } catch (Exception e) {
-            if (lease.isValid()) {
-                throw e;
-            }
-            LOG.debug("the work was interrupted, since its lock was lost", e);
-            return null;
-        } finally {
-            work.end();
-        }
-    }
-
-    private @Nullable Object callUnder(LockLease lease, MethodInvocation call) throws Throwable {
-        current.enter(lease);
+    private @Nullable Object call(HeldLock held, MethodInvocation call) throws Throwable {
+        current.enter(held);
         try {
             return call.proceed();
         } finally {
@@ -145,90 +185,81 @@ final class LockedInterceptor implements MethodInterceptor {
         }
     }
 
-    /** The annotation {@link Locked} of one method, checked once. */
-    private static final class LockedMethod {
-        private final Method method;
-        private final Locked locked;
-        private final List<Expression> nameParts;
-        final AcquireOptions options;
-
-        /** @throws IllegalStateException when the annotation does not fit the method */
-        LockedMethod(Method method) {
-            Locked found = AnnotatedElementUtils.findMergedAnnotation(method, Locked.class);
-            if (found == null) {
-                throw new IllegalStateException(method + " is not @Locked");
+    private @Nullable Object callInterruptibly(HeldLock held, MethodInvocation call) throws Throwable {
+        InterruptedWork work = new InterruptedWork();
+        held.lease().onLost(reason -> work.interrupt(), Runnable::run);
+        try {
+            return call(held, call);
+        } catch (Exception e) {
+            if (held.lease().isValid()) {
+                throw e;
             }
-            this.method = method;
-            this.locked = found;
-            checkReturnType();
-            Expression name =
-                    new SpelExpressionParser().parseExpression(found.value(), ParserContext.TEMPLATE_EXPRESSION);
-            this.nameParts =
-                    name instanceof CompositeStringExpression parts ? List.of(parts.getExpressions()) : List.of(name);
-            this.options = found.waitAtMost().isEmpty()
-                    ? AcquireOptions.waitForever()
-                    : AcquireOptions.within(DurationStyle.detectAndParse(found.waitAtMost()));
+            RuntimeException loss = held.lossException();
+            loss.addSuppressed(e); // most likely the effect of the interrupt
+            throw loss;
+        } finally {
+            work.end();
         }
+    }
 
-        private void checkReturnType() {
-            Class<?> type = method.getReturnType();
-            if (Future.class.isAssignableFrom(type)
-                    || CompletionStage.class.isAssignableFrom(type)
-                    || isReactive(type)) {
-                throw new IllegalStateException("@Locked does not fit " + method
-                        + ": its work goes on after it has returned, and the lock would be gone by then");
+    /** Returns a future with the outcome of the stage, which completes after the lock is released. */
+    private CompletableFuture<?> releaseOnCompletion(HeldLock held, CompletionStage<?> stage) {
+        CompletableFuture<@Nullable Object> result = new CompletableFuture<>();
+        AtomicBoolean finished = new AtomicBoolean();
+        var unusedStage = stage.whenComplete((value, failure) -> {
+            if (!finished.compareAndSet(false, true)) {
+                return;
             }
-            if (locked.ifHeld() == Locked.IfHeld.SKIP && type.isPrimitive() && type != void.class) {
-                throw new IllegalStateException("@Locked(ifHeld = SKIP) does not fit " + method
-                        + ": it returns null when the method is skipped, which is no " + type);
-            }
-        }
-
-        private static boolean isReactive(Class<?> type) {
-            for (Class<?> each = type; each != null; each = each.getSuperclass()) {
-                for (Class<?> known : each.getInterfaces()) {
-                    if (known.getName().equals("org.reactivestreams.Publisher") || isReactive(known)) {
-                        return true;
+            Throwable outcome = outcome(held, failure);
+            var unused = held.releaseAsync(releaseTimeout).thenRun(() -> {
+                if (outcome == null) {
+                    result.complete(value);
+                } else {
+                    result.completeExceptionally(outcome);
+                }
+            });
+        });
+        Runnable cancel = () -> {
+            if (finished.compareAndSet(false, true)) {
+                try {
+                    if (stage instanceof Future<?> future) {
+                        future.cancel(true);
                     }
+                } catch (UnsupportedOperationException e) {
+                    LOG.debug("The stage of {} cannot be cancelled", held.method(), e);
+                } finally {
+                    held.lease().close();
                 }
             }
-            return type.getName().equals("org.reactivestreams.Publisher");
-        }
-
-        Locked.IfLost ifLost() {
-            return locked.ifLost();
-        }
-
-        boolean skips() {
-            return locked.ifHeld() == Locked.IfHeld.SKIP;
-        }
-
-        /**
-         * The name of the lock for a call.
-         *
-         * @throws IllegalArgumentException when a part of the name is null, since unrelated calls would share a lock
-         *     then
-         */
-        String lockName(@Nullable Object bean, @Nullable Object[] arguments) {
-            var context =
-                    new MethodBasedEvaluationContext(bean, method, arguments, new DefaultParameterNameDiscoverer());
-            StringBuilder name = new StringBuilder();
-            for (Expression part : nameParts) {
-                String text = part.getValue(context, String.class);
-                if (text == null) {
-                    throw new IllegalArgumentException(
-                            "#{" + part.getExpressionString() + "} is null in the name of the lock \""
-                                    + locked.value() + "\" of " + method
-                                    + "; if it names a parameter, the class has to be compiled with -parameters");
-                }
-                name.append(text);
+        };
+        var unusedResult = result.whenComplete((value, failure) -> {
+            if (result.isCancelled()) {
+                cancel.run();
             }
-            return name.toString();
+        });
+        if (held.method().interruptsIfLost()) {
+            held.lease()
+                    .onLost(
+                            reason -> {
+                                if (!finished.get()) {
+                                    cancel.run();
+                                    result.completeExceptionally(held.lossException());
+                                }
+                            },
+                            Runnable::run);
         }
+        return result;
+    }
 
-        @Override
-        public String toString() {
-            return method.getDeclaringClass().getSimpleName() + "." + method.getName();
+    private static @Nullable Throwable outcome(HeldLock held, @Nullable Throwable failure) {
+        if (failure != null) {
+            return failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+        }
+        try {
+            held.checkNotLost();
+            return null;
+        } catch (LeaseLostException e) {
+            return e;
         }
     }
 }

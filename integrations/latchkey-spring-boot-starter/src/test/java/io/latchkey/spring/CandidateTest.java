@@ -1,6 +1,7 @@
 package io.latchkey.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.example.Application;
 import io.latchkey.client.Leadership;
@@ -17,6 +18,8 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.event.EventListener;
+import org.springframework.scheduling.annotation.EnableScheduling;
+import org.springframework.scheduling.annotation.Scheduled;
 
 class CandidateTest {
     @Configuration(proxyBeanMethods = false)
@@ -55,6 +58,61 @@ class CandidateTest {
                 assertThat(successor).isNotDone();
             }
             assertThat(successor.get(2, TimeUnit.MINUTES).isValid()).isTrue();
+        }
+    }
+
+    /** A scheduled job that, once it runs as the leader, continues until the test lets it finish. */
+    @Configuration(proxyBeanMethods = false)
+    @EnableScheduling
+    static class Job {
+        private final CompletableFuture<Leadership> running = new CompletableFuture<>();
+        private final CompletableFuture<Void> mayFinish = new CompletableFuture<>();
+        private final Elections elections;
+
+        Job(Elections elections) {
+            this.elections = elections;
+        }
+
+        @Scheduled(fixedDelay = 10)
+        void run() {
+            elections.leadership("scheduler").ifPresent(term -> {
+                running.complete(term);
+                mayFinish.completeOnTimeout(null, 2, TimeUnit.MINUTES).join();
+            });
+        }
+    }
+
+    @Test
+    void shutdown_keeps_leadership_until_deposed_is_published_and_scheduled_jobs_have_finished() throws Exception {
+        try (LatchkeyServer server = LatchkeyServer.started()) {
+            ConfigurableApplicationContext context =
+                    SpringApplication.run(new Class<?>[] {Application.class, Terms.class, Job.class}, new String[] {
+                        "--latchkey.servers=" + server.connectString(),
+                        "--latchkey.elections=scheduler",
+                        "--spring.lifecycle.timeout-per-shutdown-phase=2m"
+                    });
+            Job job = context.getBean(Job.class);
+            Terms terms = context.getBean(Terms.class);
+            Elections elections = context.getBean(Elections.class);
+            LockClient own = context.getBean(LockClient.class);
+            Leadership term = job.running.get(2, TimeUnit.MINUTES);
+            assertThat(elections.hasLeadership("scheduler")).isTrue();
+            assertThatThrownBy(() -> elections.hasLeadership("typo")).hasMessageContaining("latchkey.elections");
+            var successor = server.lockClient("other").election("scheduler").campaign();
+
+            CompletableFuture<Void> closed = CompletableFuture.runAsync(context::close);
+            terms.next(Elected.class);
+            assertThat(terms.next(Deposed.class).leadership()).isSameAs(term);
+            assertThat(elections.hasLeadership("scheduler")).isFalse();
+            for (int i = 0; i < 20; i++) {
+                assertThat(LockFixture.get(own.election("scheduler").current())
+                                .orElseThrow()
+                                .epoch())
+                        .isEqualTo(term.epoch());
+            }
+            job.mayFinish.complete(null);
+            assertThat(LockFixture.get(successor).epoch()).isGreaterThan(term.epoch());
+            LockFixture.get(closed);
         }
     }
 

@@ -112,6 +112,15 @@ class LockedTest {
     }
 
     @Test
+    void another_client_can_lock_as_soon_as_the_method_returns() throws Exception {
+        LockClient other = server.lockClient("successor");
+        for (int i = 0; i < 30; i++) {
+            shipping.shipNow(4);
+            other.lock("orders/4").tryAcquire().orElseThrow().release();
+        }
+    }
+
+    @Test
     void a_transaction_lies_within_the_lock() {
         Transactions.HOLDERS.clear();
         shipping.shipNow(5);

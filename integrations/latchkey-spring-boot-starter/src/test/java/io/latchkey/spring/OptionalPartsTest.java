@@ -17,7 +17,7 @@ import org.springframework.boot.SpringApplication;
 /** An application that has Spring Boot and the starter, and nothing else. */
 class OptionalPartsTest {
     private static final Pattern OPTIONAL = Pattern.compile(
-            "spring-(integration|messaging|cloud|boot-.*actuator|boot-health)|shedlock|micrometer-core");
+            "reactor-core|reactive-streams|spring-(tx|integration|messaging|cloud|boot-.*actuator|boot-health)|shedlock|micrometer-core");
 
     private static URL url(String entry) {
         try {

@@ -1,0 +1,58 @@
+package io.latchkey.spring;
+
+import io.latchkey.client.Leadership;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * A bean that reports whether this instance leads the elections in {@code latchkey.elections}. Its methods do not block
+ * or contact a server. Thread-safe.
+ *
+ * <pre>{@code
+ * @Scheduled(fixedDelay = 60_000)
+ * void cleanUp() {
+ *     if (elections.hasLeadership("scheduler")) { ... }
+ * }
+ * }</pre>
+ */
+public final class Elections {
+    private final List<String> names;
+    private final Map<String, Leadership> terms = new ConcurrentHashMap<>();
+
+    Elections(List<String> names) {
+        this.names = names.stream().distinct().toList();
+    }
+
+    /**
+     * Returns whether this instance currently leads the election. False before the application has started, once it
+     * starts to shut down, and as soon as the term may have been lost.
+     *
+     * @throws IllegalArgumentException if the election is not listed in {@code latchkey.elections}
+     */
+    public boolean hasLeadership(String election) {
+        return leadership(election).isPresent();
+    }
+
+    /**
+     * Returns the current term, which carries the fencing token, or empty if this instance does not lead.
+     *
+     * @throws IllegalArgumentException if the election is not listed in {@code latchkey.elections}
+     */
+    public Optional<Leadership> leadership(String election) {
+        if (!names.contains(election)) {
+            throw new IllegalArgumentException(
+                    "election '" + election + "' must be listed in latchkey.elections, which is " + names);
+        }
+        return Optional.ofNullable(terms.get(election)).filter(Leadership::isValid);
+    }
+
+    List<String> names() {
+        return names;
+    }
+
+    void onElected(String election, Leadership term) {
+        terms.put(election, term);
+    }
+}

@@ -1,0 +1,67 @@
+// Compiled and run by LockedKotlinTest.
+import io.latchkey.client.LockClient
+import io.latchkey.spring.Locked
+import java.util.concurrent.Callable
+import java.util.concurrent.atomic.AtomicInteger
+import kotlinx.coroutines.*
+import kotlinx.coroutines.flow.*
+
+open class CoroutineWork {
+    @Locked("orders/#{#id}")
+    open suspend fun <T> ship(id: Long, body: suspend () -> T): T = body()
+
+    @Locked("orders/#{#id}", waitAtMost = "0s", ifHeld = Locked.IfHeld.SKIP)
+    open suspend fun shipIfFree(id: Long): String? = "shipped"
+
+    @Locked("orders/#{#id}")
+    open fun stream(id: Long, body: Flow<Boolean>): Flow<Boolean> = body
+
+    @Locked("orders/#{#id}")
+    open suspend fun suspendingStream(id: Long, body: Flow<Boolean>): Flow<Boolean> = body
+}
+
+open class ReturnsDeferred {
+    @Locked("orders")
+    open fun work(): Deferred<Int> = CompletableDeferred(1)
+}
+
+class CoroutineScenario(private val work: CoroutineWork, private val client: LockClient) : Callable<Map<String, Any?>> {
+    private fun queueSize(id: Long) = client.lock("orders/$id").inspect().size()
+
+    override fun call() = runBlocking(Dispatchers.IO) {
+        withTimeout(120_000) {
+            val inside = AtomicInteger()
+            val most = AtomicInteger()
+            val gate = CompletableDeferred<Unit>()
+            val callers = (0..3).map { caller ->
+                async {
+                    work.ship(1) {
+                        most.accumulateAndGet(inside.incrementAndGet(), ::maxOf)
+                        gate.await()
+                        inside.decrementAndGet()
+                        caller
+                    }
+                }
+            }
+            while (queueSize(1) < 4 && most.get() < 2) yield()
+            val skipped = listOfNotNull(work.shipIfFree(1))
+            gate.complete(Unit)
+            val results = callers.awaitAll()
+
+            val started = CompletableDeferred<Unit>()
+            val cancelled = launch { work.ship<Unit>(4) { started.complete(Unit); awaitCancellation() } }
+            started.await()
+            cancelled.cancelAndJoin()
+
+            val held = flow { yield(); emit(queueSize(3) == 1) }
+            mapOf(
+                "most callers inside" to most.get(),
+                "results" to results,
+                "nested" to work.ship(2) { withContext(Dispatchers.Default) { work.shipIfFree(2) } },
+                "skipped" to skipped,
+                "held while collecting" to work.stream(3, held).toList() + work.suspendingStream(3, held).toList(),
+                "free after cancellation" to work.ship(4) { true },
+            )
+        }
+    }
+}
