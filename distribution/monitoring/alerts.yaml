@@ -147,12 +147,19 @@ groups:
           summary: "the clocks of {{ $labels.instance }} and another server differ by {{ $value | humanizeDuration }}"
           description: "/readyz?verbose tells of which. The leader dates changes by its own: put the wrong one right."
       - alert: LatchkeyDeadlock
-        expr: max by (job) (latchkey_lock_deadlocks) > 0
+        expr: max by (job) (latchkey_lock_certain_deadlocks) > 0
         for: 1m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $value }} circles of clients wait for each other's locks"
-          description: "'latchkey locks --deadlocks' tells who holds what."
+          summary: "{{ $value }} deadlocks block client threads"
+          description: "Run 'latchkey locks --deadlocks' to list the holders and waiters."
+      - alert: LatchkeyPossibleDeadlock
+        expr: max by (job) (latchkey_lock_possible_deadlock_age_seconds) > 300
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "A possible deadlock has lasted more than 5 minutes"
+          description: "Sessions wait for each other's locks, but their other threads may still be working. Run 'latchkey locks --deadlocks'."
       - alert: LatchkeyHoldersDie
         expr: max by (job) (rate(latchkey_lock_holds_ended_total{how="session_expired"}[5m])) > 0
         for: 10m

@@ -36,4 +36,5 @@ test('all is well only if nothing needs attention', () => {
   const status = { serverId: 1, serving: true, readOnly: false, role: 'LEADING', servers: [{ serverId: 1, kind: 'VOTER', role: 'LEADING', state: 'up' }] };
   assert.equal(verdict(status, null).level, 'ok');
   assert.deepEqual(verdict({ ...status, attention: ['deadlock: a waits for b'] }, null), { level: 'warn', word: 'deadlocks', values: { n: 1 } });
+  assert.deepEqual(verdict({ ...status, attention: ['possible deadlock: a waits for b'] }, null), { level: 'warn', word: 'possibleDeadlocks', values: { n: 1 } });
 });

@@ -1431,7 +1431,7 @@ paths:
     get:
       tags: [cluster]
       operationId: listDeadlocks
-      summary: Sessions that wait for each other in a circle
+      summary: List certain and possible deadlocks
       responses:
         "200":
           description: The deadlocks
@@ -3400,7 +3400,8 @@ components:
       type: object
       required: [total, complete, nowMs, deadlocks, locks]
       properties:
-        deadlocks: {type: integer, description: How many there are now}
+        deadlocks: {type: integer, description: "Number of current deadlocks, certain and possible"}
+        certainDeadlocks: {type: integer, description: Number of current deadlocks that are certain}
         total: {type: integer, description: All that are in use}
         complete: {type: boolean, description: "false if there are so many that not all were looked at"}
         nowMs: {$ref: "#/components/schemas/Moment", description: "This server's clock, to compute ages with"}
@@ -3462,8 +3463,9 @@ components:
           type: array
           items:
             type: object
-            required: [sinceMs, text, cycle]
+            required: [sinceMs, certain, text, cycle]
             properties:
+              certain: {type: boolean, description: "True if the waiting threads hold the locks and have no timeout; false if other threads of the sessions may still resolve the cycle"}
               sinceMs: {$ref: "#/components/schemas/Moment"}
               text: {type: string}
               cycle:

@@ -294,9 +294,11 @@ tests:
   - name: clients wait for each other, and their sessions expire; every server counts all of them
     interval: 1m
     input_series:
-      - {series: 'latchkey_lock_deadlocks{job="latchkey", instance="a"}', values: "2x60"}
-      - {series: 'latchkey_lock_deadlocks{job="latchkey", instance="b"}', values: "2x60"}
-      - {series: 'latchkey_lock_deadlocks{job="test", instance="c"}', values: "0x60"}
+      - {series: 'latchkey_lock_certain_deadlocks{job="latchkey", instance="a"}', values: "2x60"}
+      - {series: 'latchkey_lock_certain_deadlocks{job="latchkey", instance="b"}', values: "2x60"}
+      - {series: 'latchkey_lock_certain_deadlocks{job="test", instance="c"}', values: "0x60"}
+      - {series: 'latchkey_lock_possible_deadlock_age_seconds{job="latchkey", instance="a"}', values: "0+60x60"}
+      - {series: 'latchkey_lock_possible_deadlock_age_seconds{job="test", instance="c"}', values: "4x60"}
       - {series: 'latchkey_lock_holds_ended_total{job="latchkey", instance="a", how="session_expired"}', values: "0+1x60"}
       - {series: 'latchkey_lock_holds_ended_total{job="latchkey", instance="b", how="session_expired"}', values: "0+1x60"}
       - {series: 'latchkey_lock_holds_ended_total{job="test", instance="c", how="released"}', values: "0+1x60"}
@@ -306,8 +308,15 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: latchkey}
             exp_annotations:
-              summary: 2 circles of clients wait for each other's locks
-              description: "'latchkey locks --deadlocks' tells who holds what."
+              summary: 2 deadlocks block client threads
+              description: "Run 'latchkey locks --deadlocks' to list the holders and waiters."
+      - alertname: LatchkeyPossibleDeadlock
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: latchkey}
+            exp_annotations:
+              summary: A possible deadlock has lasted more than 5 minutes
+              description: "Sessions wait for each other's locks, but their other threads may still be working. Run 'latchkey locks --deadlocks'."
       - alertname: LatchkeyHoldersDie
         eval_time: 30m
         exp_alerts:

@@ -40,16 +40,24 @@ function Way({ one, name, next, answer, at, onTake }) {
       aria-label=${`${t('deadlock.end')} ${nameOf(one)}`}>${t('deadlock.end')}</button>`}</td></tr>`;
 }
 
-/** Nothing while there are none. @param sessions by id @param onTake told whose wait is to end; none for those who may not */
-export function Deadlocks({ sessions, onTake }) {
-  const { answer, at } = usePolled(api.deadlocks, 1);
-  if (!answer || answer.deadlocks.length === 0) return null;
-  const cycles = answer.deadlocks.map(deadlock => named(deadlock.cycle, sessions));
-  return html`<section class="panel scroll" id="deadlocks" tabindex="0" aria-label=${t('locks.deadlocks')}>
-    <div class="banner bad" role="alert">${t('locks.deadlocks.long', { n: number(answer.deadlocks.length) })}</div>
+/** The deadlocks of one kind, under their banner. */
+function Cycles({ certain, sessions, answer, at, onTake }) {
+  const cycles = answer.deadlocks.filter(deadlock => Boolean(deadlock.certain) === certain).map(deadlock => named(deadlock.cycle, sessions));
+  if (cycles.length === 0) return null;
+  const n = number(cycles.length);
+  return html`${certain ? html`<div class="banner bad" role="alert">${t('locks.deadlocks.long', { n })}</div>`
+    : html`<div class="banner warn" role="status">${t('locks.deadlocks.possible', { n })}</div>`}
     ${cycles.map(cycle => html`<${DeadlockTold} names=${calledShortly(cycle)} /><div class="columns" key=${cycle[0].waitsFor.token}><table>
       <${Head} names=${['owner', 'deadlocks.holds', 'deadlocks.waits', 'since.held', 'deadlocks.frees']} last=${t('locks.actions')} />
       <tbody>${cycle.map((one, i) => html`<${Way} one=${one} name=${calledShortly(cycle)[i]} next=${calledShortly(cycle).at(i - 1)} answer=${answer} at=${at} onTake=${onTake} />`)}</tbody>
-    </table><${Circle} cycle=${cycle} /></div>`)}
+    </table><${Circle} cycle=${cycle} /></div>`)}`;
+}
+
+/** Renders nothing without deadlocks. @param sessions by id @param onTake receives the wait to end; absent without permission */
+export function Deadlocks({ sessions, onTake }) {
+  const { answer, at } = usePolled(api.deadlocks, 1);
+  if (!answer || answer.deadlocks.length === 0) return null;
+  return html`<section class="panel scroll" id="deadlocks" tabindex="0" aria-label=${t('locks.deadlocks')}>
+    ${[true, false].map(certain => html`<${Cycles} certain=${certain} sessions=${sessions} answer=${answer} at=${at} onTake=${onTake} />`)}
   </section>`;
 }

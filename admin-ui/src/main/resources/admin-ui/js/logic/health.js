@@ -9,8 +9,8 @@ const known = (level, word, values = {}) => ({ level, word, values });
 /** Names them. @param {Server[]} servers */
 const those = servers => ({ n: servers.length, ids: servers.map(s => s.serverId).join(', ') });
 
-/** Whether the server notes that clients wait for each other. @param {string} note */
-export const isDeadlock = note => note.startsWith('deadlock:');
+/** Whether a note reports a certain or possible deadlock. @param {string} note */
+export const isDeadlock = note => /^(possible )?deadlock:/.test(note);
 
 /** What is wrong with the members, the worst first. @param {Status} status @return {Verdict[]} */
 export function troubles(status) {
@@ -37,6 +37,8 @@ export function verdict(status, failure) {
   if (!status.serving) return known('bad', 'looking');
   if (status.readOnly) return known('bad', 'disk');
   const noted = status.attention?.length ?? 0;
-  const deadlocks = status.attention?.filter(isDeadlock).length ?? 0;
-  return troubles(status)[0] ?? (deadlocks ? known('warn', 'deadlocks', { n: deadlocks }) : noted ? known('warn', 'attention', { n: noted }) : known('ok', 'serving', { id: status.serverId }));
+  const deadlocks = status.attention?.filter(isDeadlock) ?? [];
+  const certain = deadlocks.filter(note => note.startsWith('deadlock:')).length;
+  return troubles(status)[0] ?? (certain ? known('warn', 'deadlocks', { n: certain })
+    : deadlocks.length ? known('warn', 'possibleDeadlocks', { n: deadlocks.length }) : noted ? known('warn', 'attention', { n: noted }) : known('ok', 'serving', { id: status.serverId }));
 }

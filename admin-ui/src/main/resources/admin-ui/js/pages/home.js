@@ -30,10 +30,11 @@ function Attention({ status }) {
   const noted = status.attention.some(isDeadlock);
   const { answer } = usePolled(noted ? api.deadlocks : null, DEADLOCKS_S, [noted]);
   const deadlocks = answer?.deadlocks.length ?? 0;
+  const certain = answer?.deadlocks.filter(deadlock => deadlock.certain).length ?? 0;
   const all = [...troubles(status).map(({ word, values }) => t(`health.${word}`, values)), ...status.attention.filter(text => !isDeadlock(text))];
   if (!all.length && !deadlocks) return null;
   return html`<section class="panel" aria-label=${t('home.attention')}><h2>${t('home.attention')}</h2><ul class="attention">
-    ${deadlocks > 0 && html`<li><${Icon} name="warning" /><span>${t('home.deadlocks', { n: number(deadlocks) })} <a href=${link('locks')}>${t('home.see')}</a></span></li>`}
+    ${deadlocks > 0 && html`<li><${Icon} name="warning" /><span>${certain ? t('home.deadlocks', { n: number(certain) }) : t('home.possibleDeadlocks', { n: number(deadlocks) })} <a href=${link('locks')}>${t('home.see')}</a></span></li>`}
     ${all.map(text => html`<li><${Icon} name="warning" /><span>${text}</span></li>`)}</ul></section>`;
 }
 

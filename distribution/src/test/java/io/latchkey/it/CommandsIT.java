@@ -229,8 +229,8 @@ class CommandsIT {
                 return said.get().contains(" holds it/x and waits for it/y")
                         && said.get().contains(" holds it/y and waits for it/x");
             });
-            assertThat(shell.here("locks").said()).contains("1 deadlock");
-            assertThat(shell.here("status").said()).contains("node 1 needs attention: deadlock: ");
+            assertThat(shell.here("locks").said()).contains("1 possible deadlock");
+            assertThat(shell.here("status").said()).contains("node 1 needs attention: possible deadlock: ");
             first.ensureValid();
             second.ensureValid();
         }

@@ -1,10 +1,13 @@
 package io.latchkey.server.lock;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -12,85 +15,172 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The present deadlocks. A circle counts only when two looks in a row have found it. The reason: a session may be used
- * by several threads, so two processes may seem to wait for each other for a moment although their threads go on. One
- * thread.
+ * Tracks the current deadlocks and logs each one at most once. A cycle is reported when two consecutive checks find it,
+ * because a multi-threaded session can form a cycle for a moment without being stuck. Not thread-safe.
  */
 public final class Deadlocks {
     private static final Logger log = LoggerFactory.getLogger(Deadlocks.class);
 
-    private final Map<String, Deadlock> standing = new HashMap<>();
-    private Set<String> seenBefore = Set.of();
+    /** After a possible deadlock is logged, short-lived cycles of the same sessions are not logged for 10 minutes. */
+    static final long QUIET_CHECKS = 600_000 / LockWatch.LOOK_MS;
+    /** A possible deadlock that lasts 10 seconds is logged even in a quiet period. */
+    static final long PERSISTENT_CHECKS = 10_000 / LockWatch.LOOK_MS;
+
+    private static final int QUIET_GROUPS_MAX = 1_000;
+
+    private final Map<String, Tracked> current = new HashMap<>();
+    /** The check at which a possible deadlock of each group of sessions was last logged. */
+    private final Map<Set<Long>, Long> lastLogged = new HashMap<>();
+
+    private List<Deadlock> previous = List.of();
+    private List<Deadlock> confirmed = List.of();
+    private long checks;
     private long total;
+    private long certainTotal;
+
+    private static final class Tracked {
+        final long firstCheck;
+        Deadlock deadlock;
+        boolean logged;
+
+        Tracked(Deadlock deadlock, long firstCheck) {
+            this.deadlock = deadlock;
+            this.firstCheck = firstCheck;
+        }
+    }
 
     /**
-     * What is known now.
+     * A snapshot for other threads.
      *
-     * @param now deadlocks that exist now
-     * @param total deadlocks that were found since this server started
+     * @param now the current deadlocks, certain and possible
+     * @param total the number of deadlocks of both kinds since this server started
+     * @param certainTotal the number of certain deadlocks since this server started
      */
-    public record State(List<Deadlock> now, long total) {
-        static final State NONE = new State(List.of(), 0);
+    public record State(List<Deadlock> now, long total, long certainTotal) {
+        static final State NONE = new State(List.of(), 0, 0);
 
-        /** The same for somebody who may know only some paths. */
+        /** Returns the state restricted to the deadlocks whose locks the caller may all read. */
         public State seen(Predicate<String> paths) {
             return new State(
                     now.stream()
                             .filter(deadlock -> deadlock.waits().stream().allMatch(wait -> paths.test(wait.lock())))
                             .toList(),
-                    total);
+                    total,
+                    certainTotal);
+        }
+
+        /** Returns how many of the current deadlocks are certain. */
+        public long certain() {
+            return now.stream().filter(Deadlock::certain).count();
+        }
+
+        /** Returns the age of the oldest possible deadlock in seconds, or 0 if there is none. */
+        long possibleAgeSeconds(long nowMs) {
+            return now.stream()
+                    .filter(deadlock -> !deadlock.certain())
+                    .mapToLong(deadlock -> Math.max(0, nowMs - deadlock.sinceMs()) / 1_000)
+                    .max()
+                    .orElse(0);
         }
     }
 
-    /** Takes the result of a look. Returns the deadlocks that count from now on and did not before. */
+    /**
+     * Records the result of a check.
+     *
+     * @param found the cycles, certain ones first
+     * @return the deadlocks that are new, or have become certain
+     */
     List<Deadlock> see(List<Deadlock> found) {
-        Map<String, Deadlock> byIdentity = new HashMap<>();
-        found.forEach(deadlock -> byIdentity.put(deadlock.identity(), deadlock));
-        for (String gone : new HashSet<>(standing.keySet())) {
-            if (!byIdentity.containsKey(gone)) {
-                Deadlock resolved = standing.remove(gone);
-                log.info(
-                        "a deadlock of {} sessions is over",
-                        resolved == null ? 0 : resolved.waits().size());
+        checks++;
+        Set<Deadlock> before = new HashSet<>(previous);
+        previous = found;
+        confirmed = found.stream().filter(before::contains).toList();
+        Map<String, Deadlock> byIdentity = new LinkedHashMap<>();
+        found.forEach(deadlock -> byIdentity.putIfAbsent(deadlock.identity(), deadlock));
+        for (String identity : List.copyOf(current.keySet())) {
+            if (!byIdentity.containsKey(identity)) {
+                Tracked resolved = Objects.requireNonNull(current.remove(identity));
+                if (resolved.deadlock.certain()) {
+                    log.info("The deadlock of {} is resolved", ForcedReleases.printable(resolved.deadlock.locks()));
+                }
             }
         }
         List<Deadlock> fresh = new ArrayList<>();
         byIdentity.forEach((identity, deadlock) -> {
-            if (seenBefore.contains(identity) && standing.put(identity, deadlock) == null) {
-                fresh.add(deadlock);
+            Tracked tracked = current.get(identity);
+            boolean isNew = tracked == null;
+            if (tracked == null) {
+                if (!before.contains(deadlock)) {
+                    return;
+                }
+                tracked = new Tracked(deadlock, checks);
+                current.put(identity, tracked);
+                total++;
             }
+            if (isNew || (deadlock.certain() && !tracked.deadlock.certain())) {
+                fresh.add(deadlock);
+                certainTotal += deadlock.certain() ? 1 : 0;
+                tracked.logged = false;
+            }
+            tracked.deadlock = deadlock;
+            tracked.logged = tracked.logged || report(tracked);
         });
-        seenBefore = Set.copyOf(byIdentity.keySet());
-        total += fresh.size();
-        fresh.forEach(deadlock -> log.warn("deadlock: {}", ForcedReleases.printable(deadlock.describe())));
         return fresh;
     }
 
+    /** Logs a deadlock unless it is suppressed, and returns whether it was logged. */
+    private boolean report(Tracked tracked) {
+        Deadlock deadlock = tracked.deadlock;
+        if (deadlock.certain()) {
+            log.warn("{}", ForcedReleases.printable(deadlock.summary()));
+            return true;
+        }
+        Set<Long> sessions =
+                deadlock.waits().stream().map(Deadlock.Wait::session).collect(Collectors.toSet());
+        lastLogged.values().removeIf(check -> checks - check >= QUIET_CHECKS);
+        if (!lastLogged.containsKey(sessions) && lastLogged.size() < QUIET_GROUPS_MAX) {
+            lastLogged.put(sessions, checks);
+        } else if (checks - tracked.firstCheck < PERSISTENT_CHECKS) {
+            return false;
+        }
+        log.info(
+                "{}. This is harmless if other threads of these sessions release the locks",
+                ForcedReleases.printable(deadlock.summary()));
+        return true;
+    }
+
+    /** Returns the cycles that the last two checks found with the same waits, including duplicates of one deadlock. */
+    List<Deadlock> confirmed() {
+        return confirmed;
+    }
+
     State state() {
-        List<Deadlock> now = new ArrayList<>(standing.values());
-        now.sort((a, b) ->
-                Long.compare(a.waits().get(0).token(), b.waits().get(0).token()));
-        return new State(List.copyOf(now), total);
+        List<Deadlock> now = current.values().stream()
+                .map(tracked -> tracked.deadlock)
+                .sorted(Comparator.comparing((Deadlock deadlock) -> !deadlock.certain())
+                        .thenComparingLong(deadlock -> deadlock.waits().get(0).token()))
+                .toList();
+        return new State(now, total, certainTotal);
     }
 
     /**
-     * Sessions that wait for each other in a circle: each waits for a lock that it can't get before the next session
-     * has left that lock's queue. The last one waits for the first.
+     * A cycle of waits: each waits for an entry of the next session, and the last for an entry of the first.
      *
-     * @param waits in the order of waiting; begins with the one that has waited longest
+     * @param waits the cycle, starting with the oldest wait
+     * @param certain true if each wait has no timeout and blocks the thread that holds the previous lock; false if
+     *     other threads of the sessions may still resolve the cycle
      */
-    public record Deadlock(List<Wait> waits) {
+    public record Deadlock(List<Wait> waits, boolean certain) {
         /**
-         * One session that waits.
+         * One wait in the cycle.
          *
-         * @param owner what its client says of itself
-         * @param lock path of the lock that it waits for
-         * @param entry name of its entry there
-         * @param token czxid of that entry
-         * @param sinceMs since when it waits, by the leader's clock
-         * @param before token of the next session's entry, which stands before this one in the queue
-         * @param held true if the next session holds the lock; false if it is a writer that waits there too, before
-         *             this reader
+         * @param owner the client's description of itself
+         * @param lock the path of the requested lock
+         * @param entry the name of the waiting entry
+         * @param token the czxid of that entry
+         * @param sinceMs when the wait started, by the leader's clock
+         * @param before the token of the blocking entry
+         * @param held true if the blocking entry holds the lock; false if it is a writer queued ahead of this reader
          */
         public record Wait(
                 long session,
@@ -102,19 +192,19 @@ public final class Deadlocks {
                 long before,
                 boolean held) {}
 
-        /** The session that has waited shortest: it closed the circle. */
+        /** Returns the most recent wait, which closed the cycle. */
         public Wait youngest() {
             return waits.stream()
                     .max((a, b) -> Long.compare(a.token(), b.token()))
                     .orElseThrow();
         }
 
-        /** Since when the circle exists, by the leader's clock. */
+        /** Returns when the cycle formed, by the leader's clock. */
         public long sinceMs() {
             return youngest().sinceMs();
         }
 
-        /** The circle as text for people: who holds what, and who waits for what. */
+        /** Describes what each session holds and waits for. */
         public String describe() {
             StringBuilder text = new StringBuilder();
             for (int i = 0; i < waits.size(); i++) {
@@ -135,10 +225,20 @@ public final class Deadlocks {
             return wait.owner().isEmpty() ? session : wait.owner() + " (" + session + ")";
         }
 
-        /** Identifies the circle: stays the same as long as the same entries form it. */
+        /** Returns the description, prefixed with {@code deadlock:} or {@code possible deadlock:}. */
+        public String summary() {
+            return (certain ? "deadlock: " : "possible deadlock: ") + describe();
+        }
+
+        private String locks() {
+            return waits.stream().map(wait -> LockInspection.name(wait.lock())).collect(Collectors.joining(", "));
+        }
+
+        /** Identifies the cycle by its blocking entries, however many threads wait for each of them. */
         String identity() {
             return waits.stream()
-                    .map(wait -> wait.token() + "<" + wait.before())
+                    .map(wait -> wait.before() + wait.lock())
+                    .sorted()
                     .collect(Collectors.joining(","));
         }
     }

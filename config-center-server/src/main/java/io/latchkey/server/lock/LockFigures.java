@@ -3,6 +3,7 @@ package io.latchkey.server.lock;
 import io.latchkey.server.lock.LockFigures.End;
 import io.latchkey.server.lock.LockFigures.Histogram;
 import io.latchkey.server.lock.LockFigures.Top;
+import io.latchkey.server.loop.WallClock;
 import io.latchkey.server.ops.MetricText;
 import java.util.Arrays;
 import java.util.List;
@@ -51,11 +52,22 @@ public record LockFigures(
                 .gauge("latchkey_locks_held", "Holders; of a lock that readers share, all.", held)
                 .gauge("latchkey_locks_waiting", "Those who wait for a lock.", waiting)
                 .gauge("latchkey_locks_contended", "Locks that somebody waits for.", contended);
-        text.gauge(
-                        "latchkey_lock_deadlocks",
-                        "Circles of sessions that wait for each other now.",
-                        deadlocks.now().size())
-                .counter("latchkey_lock_deadlocks_total", "Those found since this server started.", deadlocks.total());
+        long cycles = deadlocks.now().size();
+        text.gauge("latchkey_lock_deadlocks", "Current wait cycles, certain and possible.", cycles)
+                .counter("latchkey_lock_deadlocks_total", "Wait cycles since this server started.", deadlocks.total())
+                .gauge("latchkey_lock_certain_deadlocks", "Current cycles of blocked threads.", deadlocks.certain())
+                .counter(
+                        "latchkey_lock_certain_deadlocks_total",
+                        "Certain deadlocks since this server started.",
+                        deadlocks.certainTotal())
+                .gauge(
+                        "latchkey_lock_possible_deadlocks",
+                        "Current cycles of sessions that other threads may still resolve.",
+                        cycles - deadlocks.certain())
+                .gauge(
+                        "latchkey_lock_possible_deadlock_age_seconds",
+                        "Age of the oldest possible deadlock; 0 if there is none.",
+                        deadlocks.possibleAgeSeconds(WallClock.nowMs()));
         String granted = "latchkey_lock_grants_total";
         text.head(granted, "Grants since this server started.", "counter")
                 .sample(granted, Map.of("after", "nothing"), atOnce)

@@ -16,6 +16,10 @@ import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CyclicBarrier;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AfterEach;
@@ -141,6 +145,46 @@ class DeadlockTest {
         }
     }
 
+    @Test
+    void threads_that_hold_one_lock_and_block_on_the_other_are_a_certain_deadlock() throws Exception {
+        ExecutorService threads = Executors.newCachedThreadPool();
+        CyclicBarrier bothHold = new CyclicBarrier(2);
+        try (LockClient ann = LockClient.connect(clients);
+                LockClient bob = LockClient.connect(clients);
+                Events events = Events.of(server, "/api/v1/locks/events")) {
+            assertThat(next(events, "deadlocks").getJsonArray("deadlocks")).isEmpty();
+            Future<?> withLease = threads.submit(() -> {
+                try (LockLease held = ann.lock("a").acquire()) {
+                    bothHold.await();
+                    ann.lock("b").throughOutages().acquire().close();
+                    return held.token();
+                }
+            });
+            Future<?> withView = threads.submit(() -> {
+                bob.lock("b").asLock().lock();
+                try {
+                    bothHold.await();
+                    return bob.all("a", "c").acquire();
+                } finally {
+                    bob.lock("b").asLock().unlock();
+                }
+            });
+            JsonObject deadlock =
+                    next(events, "deadlocks").getJsonArray("deadlocks").getJsonObject(0);
+            assertThat(deadlock.getBoolean("certain")).isTrue();
+            assertThat(json(server.get("/api/v1/locks")).getInteger("certainDeadlocks"))
+                    .isEqualTo(1);
+            assertThat(json(server.get("/readyz?verbose")).getJsonArray("attention"))
+                    .containsExactly("deadlock: " + deadlock.getString("text"));
+            assertThat(server.get("/metrics").body())
+                    .contains("\nlatchkey_lock_certain_deadlocks 1\n", "\nlatchkey_lock_possible_deadlocks 0\n");
+            withView.cancel(true);
+            withLease.get(5, TimeUnit.MINUTES);
+        } finally {
+            threads.shutdownNow();
+        }
+    }
+
     private static JsonObject next(Events events, String type) {
         Events.Event event = events.next();
         while (!event.type().equals(type)) {
@@ -183,10 +227,12 @@ class DeadlockTest {
             assertThat(json(server.get("/api/v1/locks")).getInteger("deadlocks"))
                     .isEqualTo(1);
             assertThat(json(server.get("/readyz?verbose")).getJsonArray("attention"))
-                    .containsExactly("deadlock: " + deadlock.getString("text"));
+                    .containsExactly("possible deadlock: " + deadlock.getString("text"));
             assertThat(json(server.get("/readyz?verbose")).getBoolean("ready")).isTrue();
             assertThat(server.get("/metrics").body())
-                    .contains("\nlatchkey_lock_deadlocks 1\n", "\nlatchkey_lock_deadlocks_total 1\n");
+                    .contains("\nlatchkey_lock_deadlocks 1\n", "\nlatchkey_lock_deadlocks_total 1\n")
+                    .contains("\nlatchkey_lock_possible_deadlocks 1\n", "\nlatchkey_lock_certain_deadlocks 0\n");
+            assertThat(deadlock.getBoolean("certain")).isFalse();
 
             held.close();
             have(bobWants).close();

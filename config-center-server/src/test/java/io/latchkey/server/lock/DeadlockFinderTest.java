@@ -2,7 +2,11 @@ package io.latchkey.server.lock;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import io.latchkey.client.testing.LogOfClass;
 import io.latchkey.protocol.EntryName;
+import io.latchkey.protocol.HeldMark;
 import io.latchkey.protocol.ZPath;
 import io.latchkey.server.lock.Deadlocks.Deadlock;
 import io.latchkey.server.lock.Deadlocks.Deadlock.Wait;
@@ -26,7 +30,7 @@ class DeadlockFinderTest {
     private final Followed locks = new Followed(ANN, BOB, CAT, DAN);
 
     private List<Deadlock> found() {
-        return LockWatch.DeadlockFinder.find(
+        return DeadlockFinder.find(
                 locks.tree(), locks.tracker().waits, locks.tracker().contended());
     }
 
@@ -164,6 +168,87 @@ class DeadlockFinderTest {
         assertThat(deadlocks.state().total()).isEqualTo(2);
     }
 
+    /** Joins as a blocked thread that holds the given entry. */
+    private String joinHolding(long session, String lock, String held) {
+        return locks.join(
+                session,
+                lock,
+                "1-" + HeldMark.of(List.of(locks.tree().node(held).czxid())) + "lock-");
+    }
+
+    @Test
+    void a_cycle_is_certain_only_if_every_waiter_holds_the_previous_lock() {
+        String a = locks.join(ANN, "a");
+        String b = locks.join(BOB, "b");
+        String unrelated = locks.join(BOB, "c");
+        joinHolding(ANN, "b", a);
+        locks.join(BOB, "a");
+        joinHolding(BOB, "a", unrelated);
+        assertThat(one().certain()).isFalse();
+        String closing = joinHolding(BOB, "a", b);
+        assertThat(one().certain()).isTrue();
+        assertThat(one().youngest().entry()).isEqualTo(ZPath.name(closing));
+    }
+
+    @Test
+    void two_threads_of_one_session_can_form_a_certain_deadlock() {
+        String a = locks.join(ANN, "a");
+        String b = locks.join(ANN, "b");
+        joinHolding(ANN, "b", a);
+        assertThat(found()).isEmpty();
+        joinHolding(ANN, "a", b);
+        assertThat(one().certain()).isTrue();
+    }
+
+    @Test
+    void a_cycle_is_logged_once_and_only_a_certain_one_is_a_warning() {
+        Deadlocks deadlocks = new Deadlocks();
+        String a = locks.join(ANN, "a");
+        String b = locks.join(BOB, "b");
+        try (LogOfClass log = new LogOfClass(Deadlocks.class)) {
+            for (int thread = 0; thread < 8; thread++) {
+                locks.join(ANN, "b");
+                locks.join(BOB, "a");
+                check(deadlocks, Deadlocks.PERSISTENT_CHECKS);
+            }
+            assertThat(log.messages()).singleElement().asString().startsWith("possible deadlock: ");
+            joinHolding(ANN, "b", a);
+            joinHolding(BOB, "a", b);
+            check(deadlocks, 3);
+            assertThat(log.events()).extracting(ILoggingEvent::getLevel).containsExactly(Level.INFO, Level.WARN);
+            assertThat(log.messages().get(1)).startsWith("deadlock: ");
+        }
+        assertThat(deadlocks.state().total()).isEqualTo(1);
+        assertThat(deadlocks.state().certainTotal()).isEqualTo(1);
+    }
+
+    @Test
+    void repeated_possible_cycles_of_the_same_sessions_are_logged_only_if_they_persist() {
+        Deadlocks deadlocks = new Deadlocks();
+        try (LogOfClass log = new LogOfClass(Deadlocks.class)) {
+            locks.join(ANN, "a");
+            locks.join(BOB, "b");
+            locks.join(ANN, "b");
+            for (int i = 0; i < 5; i++) {
+                String closing = locks.join(BOB, "a");
+                check(deadlocks, 3);
+                locks.delete(BOB, closing);
+                check(deadlocks, 1);
+            }
+            assertThat(log.messages()).hasSize(1);
+            locks.join(BOB, "a");
+            check(deadlocks, 2);
+            check(deadlocks, Deadlocks.PERSISTENT_CHECKS);
+            assertThat(log.messages()).hasSize(2);
+        }
+    }
+
+    private void check(Deadlocks deadlocks, long times) {
+        for (long i = 0; i < times; i++) {
+            deadlocks.see(found());
+        }
+    }
+
     /** By brute force: from every entry that waits to those before it, and so on. */
     private static boolean hasCircle(DataTree tree, List<String> queues) {
         boolean[][] waitsFor = new boolean[7][7];
@@ -224,7 +309,7 @@ class DeadlockFinderTest {
             } else {
                 many.join(session, lock);
             }
-            List<Deadlock> found = LockWatch.DeadlockFinder.find(
+            List<Deadlock> found = DeadlockFinder.find(
                     many.tree(), many.tracker().waits, many.tracker().contended());
             boolean circle = hasCircle(many.tree(), queues);
             assertThat(!found.isEmpty()).as("step %s: %s", step, found).isEqualTo(circle);

@@ -242,10 +242,10 @@ class AdminUiIT extends WithBrowser {
             var oneWaits = one.lock("deadlock/invoice").acquireAsync(forever.withOwnerInfo("shop"));
             var twoWaits = two.lock("deadlock/stock").acquireAsync(forever.withOwnerInfo("billing"));
             open("locks");
-            browser.see("#deadlocks .banner", "Deadlocks: 1");
+            browser.see("#deadlocks .banner.warn", "Possible deadlocks: 1");
             browser.see("#deadlocks th", "billing");
             browser.see("#deadlocks h2", "and the other way round");
-            browser.see("#health.warn", "Deadlocks: 1");
+            browser.see("#health.warn", "Possible deadlocks: 1");
             browser.screenshot("deadlock");
             wear("dark");
             speak("zh", "首页");

@@ -283,7 +283,7 @@ public final class HealthRoutes {
         attention.addAll(behind(loop, status));
         attention.addAll(cluster.status().clocks().attention());
         for (Deadlock deadlock : loop.locks().deadlocks().now()) {
-            attention.add("deadlock: " + deadlock.describe());
+            attention.add(deadlock.summary());
         }
         for (PortTls port : loop.dependencies().certificates(loop.config()).values()) {
             Stream.ofNullable(port.attention()).forEach(attention::add); // ports may share one

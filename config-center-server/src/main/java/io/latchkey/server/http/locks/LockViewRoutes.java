@@ -94,12 +94,14 @@ public record LockViewRoutes(HttpLoop loop) {
 
     private JsonObject answer(List<LockQueue> queues, int total, boolean complete) {
         JsonArray array = Json.array(queues, queue -> lock(queue));
+        Deadlocks.State deadlocks = loop.locks().deadlocks();
         return new JsonObject()
                 .put("total", total)
                 .put("complete", complete)
                 .put("nowMs", loop.wallClockMs())
                 .put("knownSinceMs", loop.locks().knownSinceMs())
-                .put("deadlocks", loop.locks().deadlocks().now().size())
+                .put("deadlocks", deadlocks.now().size())
+                .put("certainDeadlocks", deadlocks.certain())
                 .put("locks", array);
     }
 
@@ -156,6 +158,7 @@ public record LockViewRoutes(HttpLoop loop) {
         }
         return new JsonObject()
                 .put("sinceMs", deadlock.sinceMs())
+                .put("certain", deadlock.certain())
                 .put("text", deadlock.describe())
                 .put("cycle", cycle);
     }

@@ -33,7 +33,7 @@ import picocli.CommandLine.Parameters;
             "  latchkey locks --election scheduler  the candidates of an election",
             "  latchkey locks /app/curator/mutex    another client's, by its path",
             "  latchkey locks --watch               again whenever something has changed",
-            "  latchkey locks --deadlocks           who waits for each other",
+            "  latchkey locks --deadlocks           list certain and possible deadlocks",
             "  latchkey locks deploy --force-release --reason 'host lost its power'",
             "  latchkey locks -o json | jq -r '.locks[] | select(.waiting > 10) | .name'"
         })
@@ -70,7 +70,7 @@ public final class LocksCommand extends ApiCommand {
                     + " ${DEFAULT-VALUE}.")
     private int limit = 100;
 
-    @Option(names = "--deadlocks", description = "Show circles of sessions that wait for each other.")
+    @Option(names = "--deadlocks", description = "List certain and possible deadlocks.")
     private boolean deadlocks;
 
     @Option(names = "--watch", description = "Print again whenever something has changed, until Ctrl-C.")
@@ -192,10 +192,9 @@ public final class LocksCommand extends ApiCommand {
                     lock.path("waiting").asText());
         }
         table.print(out());
-        int deadlocks = answer.path("deadlocks").asInt();
-        if (deadlocks > 0) {
-            say(deadlocks + (deadlocks == 1 ? " deadlock" : " deadlocks") + ": see latchkey locks --deadlocks");
-        }
+        int certain = answer.path("certainDeadlocks").asInt();
+        sayDeadlocks(certain, "deadlock");
+        sayDeadlocks(answer.path("deadlocks").asInt() - certain, "possible deadlock");
         int total = answer.path("total").asInt();
         if (total > answer.path("locks").size()) {
             say("shown are " + answer.path("locks").size() + " of " + total + " (--limit)");
@@ -220,10 +219,17 @@ public final class LocksCommand extends ApiCommand {
         }
     }
 
+    private void sayDeadlocks(int count, String kind) {
+        if (count > 0) {
+            say(count + " " + kind + (count == 1 ? "" : "s") + ": see latchkey locks --deadlocks");
+        }
+    }
+
     private static Answer deadlocks(JsonNode answer) {
         List<String> lines = new ArrayList<>();
         for (JsonNode deadlock : answer.path("deadlocks")) {
             lines.add(Table.printable(Table.time(deadlock.path("sinceMs")) + "  "
+                    + (deadlock.path("certain").asBoolean() ? "deadlock: " : "possible deadlock: ")
                     + deadlock.path("text").asText()));
         }
         return new Answer(answer, lines.isEmpty() ? List.of("no deadlock") : lines);
