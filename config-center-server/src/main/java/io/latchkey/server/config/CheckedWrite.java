@@ -141,7 +141,7 @@ public final class CheckedWrite implements ConfigWrite {
         private static final Pattern BINARY = Pattern.compile("[-+]?0b_*[01][01_]*");
         private static final Pattern SIXTIES = Pattern.compile("[-+]?[1-9][0-9_]*(?::[0-5]?[0-9])+(?:\\.[0-9_]*)?");
         private static final Pattern FRACTION =
-                Pattern.compile("(?:[-+]?[0-9][0-9_]*\\.[0-9_]*|\\.[0-9][0-9_]*)(?:[eE][-+]?[0-9]+)?"
+                Pattern.compile("(?:[-+]?[0-9][0-9_]*\\.[0-9_]*|[-+]?\\.[0-9][0-9_]*)(?:[eE][-+]?[0-9]+)?"
                         + "|[-+]?[0-9][0-9_]*[eE][-+]?[0-9]+");
         /** A number for 1.2, but no octal one. */
         private static final Pattern NO_OCTAL = Pattern.compile("[-+]?0[0-9]*[89][0-9]*");

@@ -30,7 +30,7 @@ import org.snakeyaml.engine.v2.schema.Schema;
 
 /** Reads a key that is a file into documents, by the rules of the Spring Boot starter. */
 final class KeyFile {
-    private static final Pattern DIVIDER = Pattern.compile("(?m)^[#!]---[ \\t]*\\r?$");
+    private static final Pattern DIVIDER = Pattern.compile("[#!]---[ \\t]*");
     /** What files are called that others with {@code -PROFILE} behind the name add to. */
     private static final String MAIN = "application-";
 
@@ -69,7 +69,7 @@ final class KeyFile {
 
     private static List<Map<String, String>> properties(String text) throws MalformedFile {
         List<Map<String, String>> parts = new ArrayList<>();
-        for (String part : DIVIDER.split(text, -1)) {
+        for (String part : sections(text)) {
             Properties read = new Properties();
             try {
                 read.load(new StringReader(part));
@@ -77,10 +77,53 @@ final class KeyFile {
                 throw new MalformedFile("behind \\u there must be four hexadecimal digits");
             }
             Map<String, String> properties = new TreeMap<>();
-            read.stringPropertyNames().forEach(name -> properties.put(name, read.getProperty(name)));
+            read.stringPropertyNames().forEach(name -> put(name, read.getProperty(name), properties));
             parts.add(properties);
         }
         return parts;
+    }
+
+    /** Spring Boot expands {@code hosts[]=a, b} to {@code hosts[0]} and {@code hosts[1]}. */
+    private static void put(String name, String value, Map<String, String> properties) {
+        if (!name.endsWith("[]")) {
+            properties.put(name, value);
+            return;
+        }
+        String[] elements = value.split(",", -1);
+        for (int i = 0; i < elements.length; i++) {
+            properties.put(name.substring(0, name.length() - 1) + i + "]", elements[i].stripLeading());
+        }
+    }
+
+    /**
+     * Splits a properties file at {@code #---}. As in Spring Boot, that line is an ordinary comment if it directly
+     * follows a comment with the same prefix, or if another comment follows it before any property.
+     */
+    private static List<String> sections(String text) {
+        List<String> sections = new ArrayList<>();
+        StringBuilder section = new StringBuilder();
+        boolean divided = false;
+        char commentPrefix = 0;
+        for (String line : text.lines().toList()) {
+            String stripped = line.stripLeading();
+            char first = stripped.isEmpty() ? 0 : stripped.charAt(0);
+            if (first != commentPrefix && DIVIDER.matcher(line).matches()) {
+                divided = true;
+            } else if (first == '#' || first == '!') {
+                divided = false;
+                commentPrefix = first;
+            } else {
+                commentPrefix = 0;
+                if (divided && first != 0) {
+                    sections.add(section.toString());
+                    section.setLength(0);
+                    divided = false;
+                }
+            }
+            section.append(line).append('\n');
+        }
+        sections.add(section.toString());
+        return sections;
     }
 
     private static PropertyDocument document(String key, int number, Map<String, String> all) throws MalformedFile {
@@ -247,7 +290,7 @@ final class KeyFile {
                     Pattern.compile("[-+]?0b_*[01][01_]*|[-+]?0_*[0-7][0-7_]*|[-+]?(?:0|[1-9][0-9_]*)"
                             + "|[-+]?0x_*[0-9a-fA-F][0-9a-fA-F_]*|[-+]?[1-9][0-9_]*(?::[0-5]?[0-9])+");
             private static final Pattern FLOAT = Pattern.compile("[-+]?[0-9][0-9_]*\\.[0-9_]*(?:[eE][-+]?[0-9]+)?"
-                    + "|[-+]?[0-9][0-9_]*[eE][-+]?[0-9]+|\\.[0-9][0-9_]*(?:[eE][-+]?[0-9]+)?"
+                    + "|[-+]?[0-9][0-9_]*[eE][-+]?[0-9]+|[-+]?\\.[0-9][0-9_]*(?:[eE][-+]?[0-9]+)?"
                     + "|[-+]?[0-9][0-9_]*(?::[0-5]?[0-9])+\\.[0-9_]*|[-+]?\\.(?:inf|Inf|INF)|\\.(?:nan|NaN|NAN)");
             private static final Pattern NOTHING = Pattern.compile("~|null|Null|NULL|");
             private static final int SIXTY = 60;

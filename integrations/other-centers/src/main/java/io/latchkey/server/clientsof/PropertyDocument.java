@@ -96,7 +96,7 @@ public record PropertyDocument(
     }
 
     /** In {@code routes[/api]} the brackets hold a name, and not a place in a list. */
-    private static String list(String name) {
+    static String list(String name) {
         Matcher place = PLACE.matcher(name);
         return place.find() ? name.substring(0, place.start()) : name;
     }

@@ -424,9 +424,7 @@ public record SpringRoom(Contents contents) implements OtherClients {
             }
             List<PropertyDocument> keys = new ArrayList<>();
             List<PropertyDocument> files = new ArrayList<>();
-            for (PropertyDocument document : documents.stream()
-                    .filter(document -> document.isFor(profiles)) // many clients take all that they get
-                    .toList()) {
+            for (PropertyDocument document : resolvePrecedence(documents)) {
                 if (!document.isForAll()) {
                     some.computeIfAbsent(document.withoutProperties(), first -> new ArrayList<>())
                             .add(document);
@@ -444,13 +442,47 @@ public record SpringRoom(Contents contents) implements OtherClients {
             for (PropertyDocument each : last) {
                 Map<String, String> properties = PropertyDocument.merged(some.getOrDefault(each, List.of()));
                 properties.putAll(each.activation());
-                sources.put(title(namespace, " for " + each.conditions()), properties);
+                // A profile-specific file and a section of another file can have the same condition.
+                String title = title(namespace, " for " + each.conditions());
+                sources.put(sources.containsKey(title) ? title + " in other files" : title, properties);
             }
             sources.put(title(namespace, " files"), PropertyDocument.merged(files));
             if (!profiles.equals(List.of(NO_PROFILE))) {
                 sources.values().forEach(source -> source.keySet().removeIf(name -> name.startsWith(PROFILES)));
             }
             return sources;
+        }
+
+        /**
+         * Returns the active documents in Spring Boot's order, lowest precedence first. They are served in a few merged
+         * sources, which cannot express every order, so each file's document yields to the ones above it.
+         */
+        private List<PropertyDocument> resolvePrecedence(List<PropertyDocument> documents) {
+            List<PropertyDocument> ordered = new ArrayList<>(documents.stream()
+                    .filter(document -> document.isFor(profiles)) // Many clients do not filter by profile.
+                    .sorted(Comparator.comparingInt(this::place).thenComparing(Sources::fileOrder))
+                    .toList());
+            // The client may still deactivate a conditional document, so unconditional ones do not yield to it.
+            OverridingProperties always = new OverridingProperties();
+            OverridingProperties active = new OverridingProperties();
+            for (int i = ordered.size() - 1; i >= 0; i--) {
+                PropertyDocument document = ordered.get(i);
+                if (!document.name().isEmpty()) {
+                    ordered.set(i, (document.isForAll() ? always : active).removeFrom(document));
+                    if (document.onPlatform() == null) {
+                        active.add(document);
+                    }
+                    if (document.isForAll()) {
+                        always.add(document);
+                    }
+                }
+            }
+            return ordered;
+        }
+
+        /** Orders files by name; of files with the same base name, {@code .properties} overrides YAML. */
+        private static String fileOrder(PropertyDocument document) {
+            return document.name().replaceFirst(" #\\d+$", "").replaceFirst("\\.properties$", ".yml~");
         }
 
         private boolean isForProfile(String namespace) {
