@@ -5,7 +5,8 @@ import io.latchkey.client.ConfigCipher;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -22,47 +23,52 @@ import org.springframework.core.env.PropertySource;
 import org.springframework.core.io.ByteArrayResource;
 
 /**
- * Reads a key that is a file, as Spring Boot reads files.
+ * Parses a key that is a file, with Spring Boot's own loaders. The empty key stands for an import of a single file.
  *
- * @param where       names the namespace in messages
- * @param configNames what files are called that others with {@code -PROFILE} behind the name add to
- * @param cipher      decrypts values that begin with {@code {cipher}}; null leaves them as they are
+ * @param location the import, for example {@code latchkey:orders}
+ * @param configNames the base names of files that can have a {@code -PROFILE} suffix
+ * @param cipher decrypts values that start with {@code {cipher}}; null leaves them unchanged
  */
 record DocumentReader(
-        String where, Set<String> configNames, @Nullable ConfigCipher cipher) {
+        String location, Set<String> configNames, @Nullable ConfigCipher cipher) {
     private static final ConfigurationPropertyName PROFILES = ConfigurationPropertyName.of("spring.profiles");
-    /** With the backslashes before it, since one of these may belong to the character. */
+    /** Includes preceding backslashes, because the last one may escape the character. */
     private static final Pattern NOT_ASCII = Pattern.compile("(\\\\*)([^\\x00-\\x7f])");
 
-    /** What reads such a key; null if it is no file. */
-    private static @Nullable PropertySourceLoader format(String key) {
-        if (key.endsWith(".yaml") || key.endsWith(".yml")) {
-            return new YamlPropertySourceLoader();
-        }
-        return key.endsWith(".properties") ? new PropertiesPropertySourceLoader() : null;
+    /** Returns the full name of a key, for messages. */
+    String nameOf(String key) {
+        return key.isEmpty() ? location : location + "/" + key;
     }
 
-    static boolean isFile(String key) {
+    /** Returns null if the key is not a file. */
+    private @Nullable PropertySourceLoader format(String key) {
+        String name = nameOf(key);
+        if (name.endsWith(".yaml") || name.endsWith(".yml")) {
+            return new YamlPropertySourceLoader();
+        }
+        return name.endsWith(".properties") ? new PropertiesPropertySourceLoader() : null;
+    }
+
+    boolean isFile(String key) {
         return format(key) != null;
     }
 
     /**
-     * The documents of a file, in its order.
+     * Returns the documents of a file, in file order.
      *
-     * @throws IOException      when the file can't be read
-     * @throws RuntimeException when it has an error
+     * @throws RuntimeException if the file is malformed
      */
     List<Document> read(String key, String text) throws IOException {
         PropertySourceLoader format = format(key);
         if (format == null) {
-            throw new IllegalArgumentException(key + " is no file");
+            throw new IllegalArgumentException(key + " is not a file");
         }
-        String name = where + "/" + key;
+        String name = nameOf(key);
         String source = format instanceof PropertiesPropertySourceLoader ? inAscii(text) : text;
         List<Document> documents = new ArrayList<>();
         for (PropertySource<?> part : format.load(name, new KeyResource(name, source))) {
             if (part.getSource() instanceof Map<?, ?> values) {
-                String suffix = documents.isEmpty() ? "" : " #" + (documents.size() + 1);
+                String suffix = documents.isEmpty() && !key.isEmpty() ? "" : " #" + (documents.size() + 1);
                 documents.add(document(name + suffix, key, part, values));
             }
         }
@@ -70,19 +76,19 @@ record DocumentReader(
     }
 
     private Document document(String name, String key, PropertySource<?> part, Map<?, ?> values) {
-        String profile = profile(key);
-        Activation own = Activation.of(part);
-        Activation activation = profile == null ? own : own.and(profile);
+        String profile = key.isEmpty() ? null : profile(key);
+        ActivationCondition own = ActivationCondition.of(part);
+        ActivationCondition activation = profile == null ? own : own.and(profile);
         String folder = key.substring(0, key.lastIndexOf('/') + 1).replace('/', '.');
-        Map<String, Object> properties = new HashMap<>(activation.properties());
+        Map<String, Object> properties = new LinkedHashMap<>(activation.properties());
         values.forEach((each, value) -> {
             ConfigurationPropertyName property = ConfigurationPropertyName.adapt(each.toString(), '.');
             checkProfiles(property, !activation.profiles().isEmpty());
-            if (!Activation.isNamed(property)) {
+            if (!ActivationCondition.isNamed(property)) {
                 properties.put(folder + each, decrypted(property, value));
             }
         });
-        return new Document(name, key, Map.copyOf(properties), activation, profile);
+        return new Document(name, key, Collections.unmodifiableMap(properties), activation, profile, Map.of());
     }
 
     private Object decrypted(ConfigurationPropertyName property, Object value) {
@@ -94,31 +100,31 @@ record DocumentReader(
             String clear = cipher.decrypt(text.toString().substring(AesCipher.PREFIX.length()));
             return OriginTrackedValue.of(clear, Origin.from(value));
         } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException(property + " can't be decrypted: " + e.getMessage(), e);
+            throw new IllegalArgumentException(property + " cannot be decrypted: " + e.getMessage(), e);
         }
     }
 
-    /** Whether a property says in which applications its document counts, now or in earlier versions of Spring Boot. */
+    /** Returns whether a property controls the activation of its document, in current or legacy syntax. */
     static boolean belongsInFile(ConfigurationPropertyName property) {
-        return Activation.isNamed(property) || isOldProfiles(property);
+        return ActivationCondition.isNamed(property) || isOldProfiles(property);
     }
 
     private static boolean isOldProfiles(ConfigurationPropertyName property) {
         return PROFILES.equals(property.isLastElementIndexed() ? property.getParent() : property);
     }
 
-    /** Spring Boot stops at these too, but only while an application starts. */
+    /** Spring Boot rejects these too, but only during startup. */
     private static void checkProfiles(ConfigurationPropertyName property, boolean forProfiles) {
         if (isOldProfiles(property)) {
             throw new IllegalArgumentException(
-                    "spring.profiles says nothing any more; write spring.config.activate.on-profile");
+                    "spring.profiles is no longer supported; use spring.config.activate.on-profile");
         }
         if (forProfiles && PROFILES.isAncestorOf(property)) {
-            throw new IllegalArgumentException(property + " can't be set in what is for single profiles itself");
+            throw new IllegalArgumentException(property + " must not be set in a profile-specific document");
         }
     }
 
-    /** The profile in a name like {@code application-prod.yaml}; null if there is none. */
+    /** Returns the profile in a name such as {@code application-prod.yaml}, or null. */
     private @Nullable String profile(String key) {
         String file = key.substring(key.lastIndexOf('/') + 1, key.lastIndexOf('.'));
         for (String name : configNames) {
@@ -129,7 +135,7 @@ record DocumentReader(
         return null;
     }
 
-    /** Names the key in Spring Boot's messages about values that can't be used. */
+    /** Identifies the key in Spring Boot's binding errors. */
     private static final class KeyResource extends ByteArrayResource {
         private final String name;
 
@@ -145,8 +151,7 @@ record DocumentReader(
     }
 
     /**
-     * The text of a {@code .properties} file, which Spring Boot takes for ISO 8859-1, with escapes for all characters
-     * beyond ASCII, so that it does not matter for what it is taken.
+     * Escapes all non-ASCII characters, because Spring Boot reads {@code .properties} files as ISO 8859-1.
      */
     private static String inAscii(String text) {
         return NOT_ASCII.matcher(text).replaceAll(found -> {
@@ -158,18 +163,24 @@ record DocumentReader(
     }
 
     /**
-     * Properties that count together: a file or, where it is divided by {@code ---}, a part of one; or all keys that
-     * are no files.
+     * The properties of one property source: a file, one {@code ---} section of a file, or all keys that are not files.
      *
-     * @param name       names it in the environment
-     * @param key        that is the file; null if these are the keys that are none
-     * @param activation in which applications it counts
-     * @param profile    for which the file is by its name; null for none
+     * @param name the name of the property source
+     * @param key the file, or null for the keys that are not files
+     * @param profile the profile in the file name, or null
+     * @param plainKeys if {@code key} is null, the key of each property
      */
     record Document(
             String name,
             @Nullable String key,
             Map<String, Object> properties,
-            Activation activation,
-            @Nullable String profile) {}
+            ActivationCondition activation,
+            @Nullable String profile,
+            Map<String, String> plainKeys) {
+
+        /** Returns the key that defines a property. */
+        String keyOf(String property) {
+            return key != null ? key : plainKeys.getOrDefault(property, property);
+        }
+    }
 }

@@ -15,8 +15,9 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
 /**
- * The health of the connection, where the application has Actuator. Spring Boot 3 and 4 have the same type in two
- * packages.
+ * Adds the {@code latchkey} health indicator if Actuator is on the class path. It is {@code DOWN} while a client in use
+ * is disconnected, and its details list the keys that are not applied. Spring Boot 3 and 4 declare the indicator type
+ * in different packages.
  */
 @AutoConfiguration(after = LatchkeyAutoConfiguration.class)
 @ConditionalOnExpression("${management.health.latchkey.enabled:${management.health.defaults.enabled:true}}")
@@ -24,7 +25,7 @@ public class HealthAutoConfiguration {
 
     @Bean
     Report latchkeyHealthReport(
-            ObjectProvider<LazyClient<?>> connections, ObjectProvider<ConfigFollower> configuration) {
+            ObjectProvider<LazyClient<?>> connections, ObjectProvider<ConfigWatchLifecycle> configuration) {
         return new Report(connections, configuration);
     }
 
@@ -57,7 +58,8 @@ public class HealthAutoConfiguration {
     }
 
     /** What an application can tell of its connections and values. */
-    private record Report(ObjectProvider<LazyClient<?>> connections, ObjectProvider<ConfigFollower> configuration) {
+    private record Report(
+            ObjectProvider<LazyClient<?>> connections, ObjectProvider<ConfigWatchLifecycle> configuration) {
         /** Of the application's clients. Those that nobody has needed yet are left out. */
         Map<String, ConnectionState> states() {
             Map<String, ConnectionState> states = new LinkedHashMap<>();
@@ -81,11 +83,16 @@ public class HealthAutoConfiguration {
             Map<String, Object> details = new LinkedHashMap<>(states);
             for (WhyUnused kind : WhyUnused.values()) {
                 Map<String, String> reasons = new TreeMap<>();
-                configuration.stream().map(ConfigFollower::refused).forEach(reasons::putAll);
+                configuration.stream().map(ConfigWatchLifecycle::refused).forEach(reasons::putAll);
                 reasons.values().removeIf(reason -> WhyUnused.of(reason) != kind);
                 if (!reasons.isEmpty()) {
                     details.put(kind.name().toLowerCase(Locale.ROOT), reasons);
                 }
+            }
+            Map<String, String> unconfirmed = new TreeMap<>();
+            configuration.stream().map(ConfigWatchLifecycle::unconfirmed).forEach(unconfirmed::putAll);
+            if (!unconfirmed.isEmpty()) {
+                details.put("unconfirmed", unconfirmed);
             }
             return details;
         }

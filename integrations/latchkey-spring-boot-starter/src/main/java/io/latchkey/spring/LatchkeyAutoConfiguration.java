@@ -75,12 +75,19 @@ public class LatchkeyAutoConfiguration {
         return connection.client();
     }
 
+    /** For contexts that are not started by {@code SpringApplication}, which do not run the initializer. */
     @Bean
-    ConfigFollower latchkeyConfigFollower(
+    static BeanFactoryPostProcessor latchkeyLiveConfiguration() {
+        return new LiveConfigurationInitializer.Fallback();
+    }
+
+    @Bean
+    ConfigWatchLifecycle latchkeyConfigWatchLifecycle(
             ConfigurableApplicationContext context,
             LazyClient<ConfigClient> connection,
-            ObjectProvider<ConfigFollower.ViewListener> listeners) {
-        return new ConfigFollower(context, connection, view -> listeners.forEach(listener -> listener.onOpened(view)));
+            ObjectProvider<ConfigWatchLifecycle.ViewListener> listeners) {
+        return new ConfigWatchLifecycle(
+                context, connection, view -> listeners.forEach(listener -> listener.onOpened(view)));
     }
 
     /**

@@ -4,59 +4,73 @@ import io.latchkey.client.ConfigClient;
 import io.latchkey.client.ConfigListener;
 import io.latchkey.client.ConfigView;
 import io.latchkey.client.ServiceUnavailableException;
+import io.latchkey.spring.NamespaceReader.UnreadableKeysException;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.apache.commons.logging.Log;
 import org.springframework.boot.context.config.ConfigData;
 import org.springframework.boot.context.config.ConfigDataLoader;
 import org.springframework.boot.context.config.ConfigDataLoaderContext;
 import org.springframework.boot.context.config.ConfigDataResourceNotFoundException;
 import org.springframework.boot.logging.DeferredLogFactory;
+import org.springframework.core.env.PropertySource;
 
 /**
- * Reads a namespace while the application starts. The connection is closed afterwards. If an optional namespace can't
- * be read, it is empty, and {@link ConfigFollower} fills it as soon as there is a server.
+ * Loads a namespace during startup, over a short-lived connection. If no server is reachable, an optional import is
+ * empty until {@link ConfigWatchLifecycle} connects. Spring Boot creates one loader for each application.
  */
 final class LatchkeyLoader implements ConfigDataLoader<LatchkeyResource> {
+    /** The source that records lookups until the application context exists. */
+    static final String EARLY_PROBE = "latchkey-early-reads";
+
     private static final String ACTIVE_PROFILES = "spring.profiles.active";
 
-    /** It never hears, so that servers don't take the values for applied: there are no beans yet. */
-    private static final ConfigListener SILENT = change -> {};
+    /** Registered with an executor that never runs it, so that no value is reported as applied before beans exist. */
+    private static final ConfigListener NEVER_CALLED = change -> {};
 
     private final Log log;
+    private final ReadTracker reads = new ReadTracker();
+    private boolean tracking;
 
-    /** Spring Boot calls this, at a time when nothing can be logged yet. */
+    /** Called by Spring Boot, before the logging system is initialized. */
     LatchkeyLoader(DeferredLogFactory logs) {
         this.log = logs.getLog(LatchkeyLoader.class);
     }
 
     @Override
     public ConfigData load(ConfigDataLoaderContext context, LatchkeyResource resource) {
-        Namespace namespace = new Namespace(resource);
-        List<NamespaceSource> sources = namespace.first(
-                texts(resource, namespace), fault -> log.warn("The application starts without a key: " + fault));
-        if (resource.late && sources.stream().anyMatch(source -> source.containsProperty(ACTIVE_PROFILES))) {
-            log.warn(resource + " has no say in " + ACTIVE_PROFILES + ": it is read when the profiles are chosen, since"
-                    + " latchkey.servers does not stand where the import does");
-        }
-        return new ConfigData(sources);
-    }
-
-    private Map<String, String> texts(LatchkeyResource resource, Namespace namespace) {
-        try (ConfigClient client = ConfigClient.connect(resource.options);
-                ConfigView view = client.view(resource.prefix, resource.view(), SILENT, never -> {})) {
-            Map<String, String> values = namespace.texts(view.ready(resource.options.requestTimeout()), log::warn);
-            if (values.isEmpty() && !resource.optional) {
+        ImportedNamespace namespace = new ImportedNamespace(resource, reads);
+        List<NamespaceSource> sources = read(namespace);
+        if (!resource.optional && sources.stream().allMatch(source -> source.getPropertyNames().length == 0)) {
+            if (namespace.isEmpty()) {
                 throw new ConfigDataResourceNotFoundException(resource);
             }
-            return values;
+            throw new UnreadableKeysException(List.of(resource + " defines no properties; an import must be a namespace"
+                    + " or prefix with keys, or a non-empty file ending in .yaml, .yml or .properties"));
+        }
+        if (resource.late && sources.stream().anyMatch(source -> source.containsProperty(ACTIVE_PROFILES))) {
+            log.warn(ACTIVE_PROFILES + " in " + resource + " is ignored: the namespace is read after the profiles are"
+                    + " chosen, because latchkey.servers is not set in the same place as the import");
+        }
+        List<PropertySource<?>> all = new ArrayList<>(sources);
+        if (!tracking) {
+            tracking = true;
+            all.add(reads.newProbe(EARLY_PROBE)); // The first import that is loaded has the highest precedence.
+        }
+        return new ConfigData(all);
+    }
+
+    private List<NamespaceSource> read(ImportedNamespace namespace) {
+        LatchkeyResource resource = namespace.resource;
+        try (ConfigClient client = ConfigClient.connect(resource.options);
+                ConfigView view = client.view(resource.prefix, resource.view(), NEVER_CALLED, task -> {})) {
+            return namespace.load(view.ready(resource.options.requestTimeout()), log::warn);
         } catch (ServiceUnavailableException e) {
             if (!resource.optional) {
                 throw e;
             }
-            log.warn("The application starts without " + resource + " and follows it once it can be read: "
-                    + e.getMessage());
-            return Map.of();
+            log.warn("Starting without " + resource + "; it is loaded when a server is reachable: " + e.getMessage());
+            return namespace.load(null, log::warn);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new ServiceUnavailableException("interrupted while reading " + resource);

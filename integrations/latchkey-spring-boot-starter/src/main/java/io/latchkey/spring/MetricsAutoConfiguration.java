@@ -21,7 +21,7 @@ public class MetricsAutoConfiguration {
     }
 
     @Bean
-    ConfigFollower.ViewListener latchkeyConfigMetrics(ObjectProvider<MeterRegistry> registry) {
+    ConfigWatchLifecycle.ViewListener latchkeyConfigMetrics(ObjectProvider<MeterRegistry> registry) {
         return view -> registry.ifUnique(new ConfigViewMetrics(view)::bindTo);
     }
 }

@@ -4,13 +4,14 @@ import io.latchkey.client.ConfigCipher;
 import io.latchkey.spring.DocumentReader.Document;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -20,24 +21,20 @@ import org.springframework.boot.origin.OriginTrackedValue;
 import org.springframework.core.NestedExceptionUtils;
 
 /**
- * Makes properties of keys. The key {@code pool/max} is the property {@code pool.max}. A key whose name ends like a
- * file's, as in {@code pool/sizes.yaml}, is a file: its properties lie below {@code pool}. One thread.
+ * Converts keys to properties. The key {@code pool/max} is the property {@code pool.max}. A key with a file extension,
+ * such as {@code pool/sizes.yaml}, is parsed as a file whose properties are under {@code pool}. Stateless.
  */
 final class NamespaceReader {
     private static final Pattern ONE_LINE = Pattern.compile("([^\\r\\n]*)[\\r\\n]+");
 
-    /** @param changed the properties that differ from the version before; null if there was none when it was read */
-    private record File(
-            String text, List<Document> documents, @Nullable Set<String> changed) {
+    /** By name, except that {@code .properties} overrides YAML of the same base name, as in Spring Boot. */
+    private static final Comparator<String> KEY_ORDER = Comparator.comparing(
+            key -> key.endsWith(".properties") ? key.replaceFirst("\\.properties$", ".yml~") : key);
 
-        Map<String, Object> properties() {
-            Map<String, Object> all = new HashMap<>();
-            documents.forEach(document -> all.putAll(document.properties()));
-            return all;
-        }
-    }
+    /** @param documents empty unless the key is a file */
+    record KeyContent(String text, List<Document> documents) {}
 
-    /** Names the key in Spring Boot's message about a value that can't be used. */
+    /** Identifies the key in Spring Boot's binding errors. */
     private record KeyOrigin(String key) implements Origin {
         @Override
         public String toString() {
@@ -45,148 +42,91 @@ final class NamespaceReader {
         }
     }
 
-    private final String where;
-    private final DocumentReader reader;
-    /** The files by key, as they were when they last had no error. */
-    private final Map<String, File> files = new HashMap<>();
-
-    /** Keys that can't be read as they are now, with the reason. */
-    private final Map<String, String> faulty = new HashMap<>();
-
-    /** The property of each key that is no file. */
-    private Map<String, Map<String, Object>> plain = Map.of();
-
-    private boolean begun;
+    private final String location;
+    private final DocumentReader files;
 
     /**
-     * @param where       names the namespace in messages
-     * @param configNames as {@code spring.config.name}
-     * @param cipher      decrypts values in files; null leaves them as they are
+     * @param location the import, for example {@code latchkey:orders}
+     * @param configNames the values of {@code spring.config.name}
+     * @param cipher decrypts values in files; null leaves them unchanged
      */
-    NamespaceReader(String where, Set<String> configNames, @Nullable ConfigCipher cipher) {
-        this.where = where;
-        this.reader = new DocumentReader(where, configNames, cipher);
+    NamespaceReader(String location, Set<String> configNames, @Nullable ConfigCipher cipher) {
+        this.location = location;
+        this.files = new DocumentReader(location, configNames, cipher);
+    }
+
+    boolean isFile(String key) {
+        return files.isFile(key);
+    }
+
+    static String propertyOf(String key) {
+        return key.replace('/', '.');
     }
 
     /**
-     * Reads all keys.
+     * Parses one key. The empty key is the import itself, which has properties only if it is a file.
      *
-     * @return the files by name, then the keys that are none; each wins over those before it
-     * @throws UnreadableKeysException when files have errors
+     * @throws UnreadableKeysException if the value is malformed
      */
-    List<Document> readAll(Map<String, String> values) {
-        List<String> faults = new ArrayList<>();
-        List<Document> documents = read(values, (fault, instead) -> faults.add(fault));
-        if (!faults.isEmpty()) {
-            throw new UnreadableKeysException(faults);
+    KeyContent read(String key, String text) {
+        String name = files.nameOf(key);
+        if (isFile(key)) {
+            try {
+                return new KeyContent(text, files.read(key, text));
+            } catch (IOException | RuntimeException e) {
+                throw new UnreadableKeysException(List.of(ParseErrors.describe(name, text, e)));
+            }
         }
-        return documents;
+        if (DocumentReader.belongsInFile(ConfigurationPropertyName.adapt(propertyOf(key), '.'))) {
+            throw new UnreadableKeysException(List.of(name + ": this property must be set in a file"));
+        }
+        return new KeyContent(text, List.of());
     }
 
-    /** Reads all keys. If a file has an error, its last good contents are used, and {@code log} is told why. */
-    List<Document> readAgain(Map<String, String> values, Consumer<String> log) {
-        return read(values, (fault, instead) -> log.accept(fault + "; " + instead));
-    }
-
-    /** The property of each key that is no file. */
-    Map<String, Map<String, Object>> plain() {
-        return plain;
-    }
-
-    /** The properties that the last version of a file has changed; null if that is not known. */
-    @Nullable
-    Set<String> changedLast(String key) {
-        File file = files.get(key);
-        return file == null ? null : file.changed();
-    }
-
-    /** Keys that can't be read as they are now, with the reason. */
-    Map<String, String> faulty() {
-        return Map.copyOf(faulty);
-    }
-
-    /** @param complaints get each fault, and what is used instead */
-    private List<Document> read(Map<String, String> values, BiConsumer<String, String> complaints) {
+    /** Returns the documents of the files in key order, then one for all other keys. Later documents take precedence. */
+    List<Document> documents(Map<String, KeyContent> contents) {
         List<Document> documents = new ArrayList<>();
-        Map<String, Object> properties = new HashMap<>();
-        Map<String, Map<String, Object>> byKey = new HashMap<>();
-        new TreeMap<>(values).forEach((key, text) -> {
-            if (DocumentReader.isFile(key)) {
-                documents.addAll(file(key, text, complaints).documents());
-            } else if (DocumentReader.belongsInFile(ConfigurationPropertyName.adapt(key, '/'))) {
-                String fault = where + "/" + key + ": this says something in a file alone";
-                if (faulty.put(key, fault) == null) {
-                    complaints.accept(fault, "it is left out");
-                }
-            } else {
-                Origin origin = new KeyOrigin(where + "/" + key);
-                String property = key.replace('/', '.');
-                Object value = OriginTrackedValue.of(inOneLine(text), origin);
-                properties.put(property, value);
-                byKey.put(key, Map.of(property, value));
+        Map<String, Object> properties = new TreeMap<>();
+        Map<String, String> keys = new HashMap<>();
+        contents.keySet().stream().sorted(KEY_ORDER).forEach(key -> {
+            KeyContent content = Objects.requireNonNull(contents.get(key));
+            if (isFile(key)) {
+                documents.addAll(content.documents());
+            } else if (!key.isEmpty()) {
+                Origin origin = new KeyOrigin(files.nameOf(key));
+                properties.put(propertyOf(key), OriginTrackedValue.of(inOneLine(content.text()), origin));
+                keys.put(propertyOf(key), key);
             }
         });
-        plain = byKey;
-        begun = true;
-        files.keySet().retainAll(values.keySet());
-        faulty.keySet().retainAll(values.keySet());
-        documents.add(new Document(where, null, Map.copyOf(properties), Activation.ALWAYS, null));
+        documents.add(new Document(
+                location, null, Collections.unmodifiableMap(properties), ActivationCondition.ALWAYS, null, keys));
         return documents;
     }
 
-    /**
-     * Without the line end that {@code echo 5s | latchkey put} leaves, and by which {@code 5s} is no time any more.
-     * Texts of several lines keep theirs.
-     */
+    /** Strips the newline that {@code echo 5s | latchkey put} leaves. Multi-line values are unchanged. */
     private static String inOneLine(String text) {
         Matcher line = ONE_LINE.matcher(text);
         return line.matches() ? line.group(1) : text;
     }
 
-    private File file(String key, String text, BiConsumer<String, String> complaints) {
-        File known = files.get(key);
-        if (known != null && known.text().equals(text)) {
-            return known;
-        }
-        File file;
-        try {
-            File read = new File(text, reader.read(key, text), null);
-            Map<String, Object> before = known == null ? Map.of() : known.properties();
-            file = begun ? new File(text, read.documents(), Changes.different(before, read.properties())) : read;
-            faulty.remove(key);
-        } catch (IOException | RuntimeException e) {
-            file = new File(
-                    text, known == null ? List.of() : known.documents(), known == null ? null : known.changed());
-            String fault = KeyFaults.line(where + "/" + key, text, e);
-            faulty.put(key, fault);
-            complaints.accept(
-                    fault,
-                    file.documents().isEmpty()
-                            ? "it is left out until it can be read"
-                            : "its last good content stays in use");
-        }
-        files.put(key, file);
-        return file;
-    }
-
-    /** Says where in a file an error is, and which one. */
-    private static final class KeyFaults {
+    /** Describes a parse error with its line number, without quoting the file. */
+    private static final class ParseErrors {
         private static final Pattern LINE = Pattern.compile("line (\\d+), column \\d+");
         private static final Pattern POSITION = Pattern.compile("position (\\d+)");
         /** As in {@code C:\\users}. */
         private static final Pattern BAD_ESCAPE =
                 Pattern.compile("(?m)^(?!\\s*[#!])(?:[^\\\\\\n]|\\\\[^u\\n])*\\\\u(?![0-9a-fA-F]{4})");
 
-        private KeyFaults() {}
+        private ParseErrors() {}
 
-        /** Like {@code latchkey:orders/a.yaml, line 3: found duplicate key x}. */
-        static String line(String key, String text, Throwable failure) {
+        /** For example {@code latchkey:orders/a.yaml, line 3: found duplicate key x}. */
+        static String describe(String key, String text, Throwable failure) {
             Throwable root = NestedExceptionUtils.getMostSpecificCause(failure);
             String message = String.valueOf(root.getMessage());
             Matcher escape = BAD_ESCAPE.matcher(text);
             if (key.endsWith(".properties") && escape.find()) {
                 return key + ", line " + lineAt(text, escape.end())
-                        + ": \\u wants four hexadecimal digits behind it; a backslash is written as \\\\";
+                        + ": \\u must be followed by four hexadecimal digits; write a backslash as \\\\";
             }
             String line = last(LINE, message);
             String position = last(POSITION, root.toString());
@@ -196,7 +136,7 @@ final class NamespaceReader {
                 int at = Math.min(Integer.parseInt(position), text.length());
                 return key + ", line " + lineAt(text, at) + ": " + problem(message);
             }
-            return key + ": " + Faults.line(failure);
+            return key + ": " + FailureMessages.line(failure);
         }
 
         private static String last(Pattern number, String message) {
@@ -212,7 +152,7 @@ final class NamespaceReader {
                     + text.substring(0, position).chars().filter(c -> c == '\n').count();
         }
 
-        /** SnakeYAML tells what it was doing, then the problem, each with lines of the file, which are indented. */
+        /** SnakeYAML reports the context and then the problem, each followed by indented lines from the file. */
         private static String problem(String message) {
             List<String> said = message.lines()
                     .filter(line -> !line.isBlank() && !line.startsWith(" ") && !line.startsWith("in "))
@@ -221,7 +161,7 @@ final class NamespaceReader {
         }
     }
 
-    /** An application does not start, since keys of a namespace have errors. */
+    /** Keys of a namespace are malformed. */
     static final class UnreadableKeysException extends IllegalArgumentException {
         private static final long serialVersionUID = 1L;
 

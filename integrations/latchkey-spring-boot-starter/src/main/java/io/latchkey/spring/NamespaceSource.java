@@ -6,6 +6,7 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
 import org.springframework.boot.origin.Origin;
 import org.springframework.boot.origin.OriginLookup;
 import org.springframework.boot.origin.OriginTrackedValue;
@@ -15,33 +16,39 @@ import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.PropertySource;
 
 /**
- * A document of a namespace in the environment. It changes in place, since other libraries put sources of their own
- * around those that they find there, as those do that decrypt values. Any thread may read.
+ * The property source for one document of a namespace. It is updated in place, because libraries such as Jasypt wrap
+ * the sources that they find. A change is first staged, which makes it visible only to the staging thread, so that the
+ * application never sees a value that is then rejected. Any thread may read.
  */
 final class NamespaceSource extends MapPropertySource implements OriginLookup<String> {
-    /** No property can have this name. Whatever lies around a source, who asks it for this one gets the source. */
-    private static final String SELF = "latchkey: the source";
+    /** Not a valid property name. Looking it up returns this source through any wrapper. */
+    static final String SELF = "latchkey: the source";
 
-    final Namespace namespace;
+    final ImportedNamespace namespace;
     private final Properties properties;
 
-    NamespaceSource(Namespace namespace, Document document) {
-        this(namespace, document.name(), new Properties(document));
+    /** @param document the initial content, or null for none */
+    NamespaceSource(ImportedNamespace namespace, String name, @Nullable Document document) {
+        this(namespace, name, new Properties(document));
     }
 
-    private NamespaceSource(Namespace namespace, String name, Properties properties) {
+    private NamespaceSource(ImportedNamespace namespace, String name, Properties properties) {
         super(name, properties);
         this.namespace = namespace;
         this.properties = properties;
         properties.source = this;
     }
 
-    /** The one that lies behind a source, in whatever wrapping; null if there is none. */
+    /** Unwraps a source; returns null if it is not backed by a namespace. */
     static @Nullable NamespaceSource behind(PropertySource<?> source) {
         return source.getProperty(SELF) instanceof NamespaceSource ours ? ours : null;
     }
 
-    /** All of them that an environment has. */
+    static @Nullable NamespaceSource behind(ConfigurationPropertySource source) {
+        return source.getUnderlyingSource() instanceof PropertySource<?> underlying ? behind(underlying) : null;
+    }
+
+    /** Returns all namespace sources of an environment, highest precedence first. */
     static Set<NamespaceSource> in(ConfigurableEnvironment environment) {
         Set<NamespaceSource> found = new LinkedHashSet<>();
         environment.getPropertySources().forEach(source -> collect(source, found));
@@ -57,21 +64,24 @@ final class NamespaceSource extends MapPropertySource implements OriginLookup<St
         }
     }
 
-    /** Has the properties of this document from now on; null for none. */
-    void become(@Nullable Document document) {
-        properties.now = new Content(document);
+    /** Shows a document, or nothing if it is null, to the calling thread only. */
+    void stage(@Nullable Document document) {
+        properties.staged = new Staged(Thread.currentThread(), new Content(document));
     }
 
-    /** The key that has set a property, as people write it. */
-    String keyOf(String property) {
-        Document document = properties.now.document();
-        if (document != null && document.key() != null) {
-            return namespace.resource + "/" + document.key();
-        }
-        return String.valueOf(getOrigin(property));
+    /** Shows the staged document to all threads. */
+    void commit() {
+        properties.committed = properties.visible();
+        properties.staged = null;
     }
 
-    /** A value without where it comes from. */
+    /** Returns the document that the calling thread sees. */
+    @Nullable
+    Document document() {
+        return properties.visible().document();
+    }
+
+    /** Returns a value without its origin. */
     static String plain(Object value) {
         return String.valueOf(value instanceof OriginTrackedValue tracked ? tracked.getValue() : value);
     }
@@ -82,10 +92,10 @@ final class NamespaceSource extends MapPropertySource implements OriginLookup<St
         return value instanceof OriginTrackedValue tracked ? tracked.getValue() : value;
     }
 
-    /** The same array as long as the names are the same, by which Spring Boot sees that they are. */
+    /** Returns the same array until the content changes, which keeps Spring Boot's cache check cheap. */
     @Override
     public String[] getPropertyNames() {
-        return properties.now.names();
+        return properties.visible().names();
     }
 
     @Override
@@ -103,28 +113,36 @@ final class NamespaceSource extends MapPropertySource implements OriginLookup<St
         }
     }
 
-    /** Others may have taken the map out of the source. */
+    private record Staged(Thread thread, Content content) {}
+
+    /** A live view, because some libraries keep the map instead of the source. */
     private static final class Properties extends AbstractMap<String, Object> {
-        private volatile Content now;
+        private volatile Content committed;
+        private volatile @Nullable Staged staged;
         private @Nullable NamespaceSource source;
 
-        Properties(Document document) {
-            now = new Content(document);
+        Properties(@Nullable Document document) {
+            committed = new Content(document);
+        }
+
+        Content visible() {
+            Staged trial = staged;
+            return trial != null && trial.thread().equals(Thread.currentThread()) ? trial.content() : committed;
         }
 
         @Override
         public @Nullable Object get(Object name) {
-            return SELF.equals(name) ? source : now.values().get(name);
+            return SELF.equals(name) ? source : visible().values().get(name);
         }
 
         @Override
         public boolean containsKey(Object name) {
-            return SELF.equals(name) || now.values().containsKey(name);
+            return SELF.equals(name) || visible().values().containsKey(name);
         }
 
         @Override
         public Set<Entry<String, Object>> entrySet() {
-            return now.values().entrySet();
+            return visible().values().entrySet();
         }
     }
 }

@@ -3,15 +3,14 @@ package io.latchkey.spring;
 import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 
-/** When an application does not start because of keys with errors, tells which, and the line. */
+/** Reports the malformed keys, with line numbers, that prevent startup. */
 final class UnreadableKeysAnalyzer extends AbstractFailureAnalyzer<NamespaceReader.UnreadableKeysException> {
     @Override
     protected FailureAnalysis analyze(Throwable rootFailure, NamespaceReader.UnreadableKeysException cause) {
         return new FailureAnalysis(
-                "Latchkey: keys can't be read:" + System.lineSeparator() + cause.getMessage(),
-                "Correct them, or bring back a version that was good: latchkey rollback NAMESPACE/KEY VERSION. With"
-                        + " spring.config.import=optional:latchkey:NAMESPACE the application starts without what can't"
-                        + " be read.",
+                "Latchkey cannot load an import:" + System.lineSeparator() + cause.getMessage(),
+                "Fix the keys, or restore a valid version with: latchkey rollback NAMESPACE/KEY VERSION. To start"
+                        + " without them, use spring.config.import=optional:latchkey:NAMESPACE.",
                 cause);
     }
 }

@@ -1,7 +1,7 @@
 /**
- * Latchkey in applications on Spring Boot: {@link io.latchkey.spring.LatchkeyLocationResolver} and {@link
- * io.latchkey.spring.LatchkeyLoader} read a namespace before there are beans, {@link io.latchkey.spring.Refresh}
- * follows it afterwards, on a thread of its own.
+ * Latchkey for Spring Boot. {@link io.latchkey.spring.LatchkeyLoader} loads the imported namespaces before any bean
+ * exists, {@link io.latchkey.spring.ReadTracker} records who reads their properties, and {@link
+ * io.latchkey.spring.Reconciler} applies changes on a dedicated thread.
  */
 @NullMarked
 package io.latchkey.spring;

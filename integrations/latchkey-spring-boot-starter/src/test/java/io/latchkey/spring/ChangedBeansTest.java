@@ -15,6 +15,8 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.locks.Lock;
 import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.LockProvider;
@@ -57,7 +59,7 @@ class ChangedBeansTest {
     @BeforeAll
     static void start() throws Exception {
         server = LatchkeyServer.started();
-        admin = server.configClient("admin");
+        admin = Delivery.publisher(server);
         context = SpringApplication.run(new Class<?>[] {Application.class, Banner.class}, new String[] {
             "--latchkey.servers=" + server.connectString(),
             "--spring.config.import=optional:latchkey:shop",
@@ -82,6 +84,10 @@ class ChangedBeansTest {
         application.nextChange();
     }
 
+    private static void refuse(String key, String value) throws Exception {
+        assertThat(new Delivery(server, admin, "shop").of(Map.of(key, value))).contains("\"refused\":1");
+    }
+
     private static void remove(String key) throws InterruptedException {
         admin.remove("shop/" + key).toCompletableFuture().join();
         application.nextChange();
@@ -91,14 +97,17 @@ class ChangedBeansTest {
     void a_value_that_does_not_bind_leaves_the_last_good_one_and_a_line_in_the_log() throws Exception {
         ListAppender<ILoggingEvent> lines = new ListAppender<>();
         lines.start();
-        Logger log = (Logger) LoggerFactory.getLogger(PropertiesRebinder.class);
+        Logger log = (Logger) LoggerFactory.getLogger(ConfigRefresher.class);
         log.addAppender(lines);
         change("pool/max-size", "20");
-        change("pool/max-size", "many");
+        refuse("pool/max-size", "many");
         assertThat(pool.getMaxSize()).isEqualTo(20);
-        assertThat(lines.list).hasSize(1);
-        assertThat(lines.list.get(0).getFormattedMessage())
-                .contains("keeps its last good values of pool.*", "'pool.max-size'", "int")
+        assertThat(List.copyOf(lines.list))
+                .map(ILoggingEvent::getFormattedMessage)
+                .filteredOn(line -> line.contains("refused"))
+                .singleElement()
+                .asString()
+                .contains("latchkey:shop/pool/max-size", "'pool.max-size'", "int")
                 .doesNotContain("many", "\n");
         change("pool/max-size", "30");
         assertThat(pool.getMaxSize()).isEqualTo(30);
@@ -124,7 +133,7 @@ class ChangedBeansTest {
         change("pool/max-size", "20");
         awaitDelivery("\"applied\":1");
         assertThat(delivery()).contains("\"application\":\"web-shop\"", "\"zone\":\"a\"");
-        change("pool/max-size", "a secret");
+        refuse("pool/max-size", "a secret");
         awaitDelivery("\"refused\":1");
         assertThat(delivery()).contains("pool.max-size").doesNotContain("secret");
         assertThat(context.getBean("latchkeyHealthIndicator", HealthIndicator.class)

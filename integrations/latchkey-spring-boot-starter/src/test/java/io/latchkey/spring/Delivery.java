@@ -3,17 +3,23 @@ package io.latchkey.spring;
 import io.latchkey.client.ConfigClient;
 import io.latchkey.client.ConfigRelease;
 import io.latchkey.test.LatchkeyServer;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.time.Duration;
 import java.util.Map;
-import java.util.concurrent.locks.LockSupport;
 
 /** What the servers know of a change. */
 record Delivery(LatchkeyServer server, ConfigClient admin, String namespace) {
     private static final HttpClient HTTP = HttpClient.newHttpClient();
+
+    /** Returns a client whose session survives the pauses of a heavily loaded machine. */
+    static ConfigClient publisher(LatchkeyServer server) {
+        return server.configClient("admin", options -> options.sessionTimeout(Duration.ofSeconds(40)));
+    }
 
     /** Publishes these as one release, and waits until the only application has said what has become of them. */
     String of(Map<String, String> values) throws IOException, InterruptedException {
@@ -22,16 +28,18 @@ record Delivery(LatchkeyServer server, ConfigClient admin, String namespace) {
         return settled(release.publish().toCompletableFuture().join());
     }
 
-    /** The test's time is the limit. */
+    /** Long-polls until the application has reported on a change. The test's timeout is the limit. */
     String settled(long zxid) throws IOException, InterruptedException {
-        URI uri = URI.create(server.httpUrl() + "/api/v1/namespaces/" + namespace + "/delivery?zxid=" + zxid);
+        String url = server.httpUrl() + "/api/v1/namespaces/" + namespace + "/delivery?zxid=" + zxid;
+        String known = "";
         while (true) {
-            String said = HTTP.send(HttpRequest.newBuilder(uri).build(), BodyHandlers.ofString())
+            String report = HTTP.send(
+                            HttpRequest.newBuilder(URI.create(url + known)).build(), BodyHandlers.ofString())
                     .body();
-            if (said.contains("\"pending\":0") && said.contains("\"application\"")) {
-                return said;
+            if (report.contains("\"pending\":0") && report.contains("\"application\"")) {
+                return report;
             }
-            LockSupport.parkNanos(1_000_000);
+            known = "&waitMs=1000&known=" + new JsonObject(report).getString("revision", "");
         }
     }
 }

@@ -93,7 +93,7 @@ class ImportedFilesTest {
     @BeforeAll
     static void start() {
         server = LatchkeyServer.started();
-        admin = server.configClient("admin");
+        admin = Delivery.publisher(server);
     }
 
     @AfterAll
@@ -217,18 +217,21 @@ class ImportedFilesTest {
                         .statusCode())
                 .isEqualTo(201);
         ClientOptions options = ClientOptions.builder(server.connectString()).build();
-        Namespace namespace =
-                new Namespace(new LatchkeyResource("encoded", options, false, false, Set.of("application")));
+        ImportedNamespace namespace = new ImportedNamespace(
+                new LatchkeyResource("encoded", options, false, false, Set.of("application")), new ReadTracker());
         List<String> said = new ArrayList<>();
         for (int i = 0; i < 2; i++) {
             try (ConfigView view = admin.view("encoded").ready(Duration.ofMinutes(5))) {
-                assertThat(namespace.texts(view, said::add)).isEqualTo(Map.of("greeting", "good"));
+                namespace.read(view, said::add);
+                assertThat(namespace.pending())
+                        .extracting(change -> change.key().name())
+                        .containsExactly("greeting");
             }
         }
         assertThat(said)
-                .containsExactly(
-                        "latchkey:encoded is read without a key encoded/application.properties: its value is not"
-                                + " text in UTF-8; getBytes reads it, or it can be published again in UTF-8");
+                .singleElement()
+                .asString()
+                .contains("encoded/application.properties", "UTF-8", "ignoring the key");
         String servers = "--latchkey.servers=" + server.connectString();
         try (ConfigurableApplicationContext context = run(servers, "--spring.config.import=latchkey:encoded")) {
             assertThat(context.getBean(Application.class).greeting()).isEqualTo("good to all");

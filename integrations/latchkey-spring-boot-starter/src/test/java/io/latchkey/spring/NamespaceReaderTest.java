@@ -1,10 +1,10 @@
 package io.latchkey.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.latchkey.spring.DocumentReader.Document;
-import java.util.ArrayList;
+import io.latchkey.spring.NamespaceReader.KeyContent;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,12 +24,15 @@ class NamespaceReaderTest {
         return values;
     }
 
+    private List<Document> readAll(Map<String, String> keys) {
+        Map<String, KeyContent> contents = new HashMap<>();
+        keys.forEach((key, text) -> contents.put(key, reader.read(key, text)));
+        return reader.documents(contents);
+    }
+
     private String faultOf(String key, String text) {
-        List<String> faults = new ArrayList<>();
-        assertThat(plain(reader.readAgain(Map.of(key, text, "other", "1"), faults::add)))
-                .isEqualTo(Map.of("other", "1"));
-        assertThat(faults).hasSize(1);
-        return faults.get(0);
+        return catchThrowableOfType(NamespaceReader.UnreadableKeysException.class, () -> reader.read(key, text))
+                .getMessage();
     }
 
     @Test
@@ -38,39 +41,25 @@ class NamespaceReaderTest {
                 "pool/max", "20",
                 "application.yaml", "pool:\n  max: 10\n  min: 1\n",
                 "db/main.properties", "url=jdbc:h2\n");
-        assertThat(plain(reader.readAll(keys)))
+        assertThat(plain(readAll(keys)))
                 .containsExactlyInAnyOrderEntriesOf(Map.of("pool.max", "20", "pool.min", "1", "db.url", "jdbc:h2"));
-    }
-
-    @Test
-    void a_file_with_a_fault_is_named_at_start_and_keeps_its_last_good_content_later() {
-        Map<String, String> bad = Map.of("a.yaml", "y: 1\nx: [1", "b.yaml", "x: 1\nx: 2");
-        assertThatThrownBy(() -> reader.readAll(bad))
-                .isInstanceOf(NamespaceReader.UnreadableKeysException.class)
-                .hasMessageContainingAll("latchkey:orders/a.yaml, line 2: ", "latchkey:orders/b.yaml, line 2: ");
-        assertThat(plain(reader.readAll(Map.of("a.yaml", "x: 1")))).containsEntry("x", "1");
-        List<String> faults = new ArrayList<>();
-        assertThat(plain(reader.readAgain(Map.of("a.yaml", "x: [1"), faults::add)))
-                .containsExactly(Map.entry("x", "1"));
-        assertThat(faults.get(0)).contains("line 1", "last good content stays in use");
     }
 
     @Test
     void a_fault_names_the_line_and_says_what_is_wrong() {
         assertThat(faultOf("a.yaml", "y: 1\nx: 1\nx: 2"))
-                .isEqualTo(
-                        "latchkey:orders/a.yaml, line 3: found duplicate key x; it is left out until it can be read");
+                .isEqualTo("latchkey:orders/a.yaml, line 3: found duplicate key x");
         assertThat(faultOf("b.yaml", "y: 1\nx: a\u0007b")).contains("b.yaml, line 2: ", "special characters");
         assertThat(faultOf("c.properties", "# C:\\users\na=\\\\u\ndir=C:\\users"))
-                .contains("line 3: \\u wants four");
+                .contains("line 3: \\u must be followed by four");
         assertThat(faultOf("d.yaml", "spring.profiles: prod\nx: 1")).contains("spring.config.activate.on-profile");
         assertThat(faultOf("e.yaml", "spring.config.activate.on-profile: a & b | c\nx: 1"))
                 .contains("Malformed profile expression");
         assertThat(faultOf("f.yaml", "spring.config.activate.on-cloud-platform: moon\nx: 1"))
                 .contains("on-cloud-platform");
         assertThat(faultOf("application-prod.yaml", "spring.profiles.active: eu"))
-                .contains("spring.profiles.active can't be set");
-        assertThat(faultOf("spring/config/activate/on-profile", "prod")).contains("in a file alone");
+                .contains("spring.profiles.active must not be set");
+        assertThat(faultOf("spring/config/activate/on-profile", "prod")).contains("must be set in a file");
     }
 
     @Test
@@ -82,7 +71,7 @@ class NamespaceReaderTest {
                 "windows", "5s\r\n",
                 "lines", "one\ntwo\n",
                 "empty", "\n");
-        assertThat(plain(reader.readAll(keys)))
+        assertThat(plain(readAll(keys)))
                 .containsEntry("greeting", "Grüße 你好 \uD83D\uDE00")
                 .containsEntry("escaped", "ü")
                 .containsEntry("ü.你", "1")

@@ -86,7 +86,7 @@ class NotInUseTest {
     @BeforeAll
     static void start() {
         server = LatchkeyServer.started();
-        admin = server.configClient("admin");
+        admin = Delivery.publisher(server);
     }
 
     @AfterAll
@@ -135,7 +135,7 @@ class NotInUseTest {
     }
 
     private static Map<String, String> refused(ConfigurableApplicationContext context) {
-        return context.getBean(ConfigFollower.class).refused();
+        return context.getBean(ConfigWatchLifecycle.class).refused();
     }
 
     @Test
@@ -216,6 +216,10 @@ class NotInUseTest {
             assertThat(delivery.of(Map.of("heard", "bad", "other", "1")))
                     .contains("\"refused\":1", "a listener failed: java.lang.IllegalStateException")
                     .doesNotContain("on purpose");
+            assertThat(context.getEnvironment().getProperty("heard"))
+                    .as("rolled back")
+                    .isNull();
+            assertThat(delivery.of(Map.of("pool.max", "30"))).contains("\"applied\":1");
             assertThat(delivery.of(Map.of("heard", "good"))).contains("\"applied\":1");
             assertThat(refused(context)).isEmpty();
         }
@@ -252,7 +256,7 @@ class NotInUseTest {
                     .contains("\"applied\":1");
             assertThat(logger.isTraceEnabled()).isTrue();
             assertThat(delivery.of(Map.of("logging.level.com.example.Levels", "loud")))
-                    .contains("is no level of a logger");
+                    .contains("is not a valid log level");
             assertThat(delivery.of(Map.of("logging.level.com.example.Levels", "off")))
                     .contains("\"applied\":1");
             assertThat(logger.isErrorEnabled()).isFalse();

@@ -14,58 +14,58 @@ import org.springframework.core.env.Profiles;
 import org.springframework.core.env.PropertySource;
 
 /**
- * In which applications a document counts. While an application starts, Spring Boot decides it by the document's
- * properties below {@code spring.config.activate}; afterwards this does, by the same rules.
+ * The profiles and platform for which a document is active. Spring Boot evaluates {@code spring.config.activate.*} only
+ * during startup; this applies the same rules to later changes.
  *
- * @param profiles expressions like {@code prod & !eu}, of which one has to match; empty for all applications
- * @param platform where the application has to run; null for anywhere
+ * @param profiles expressions such as {@code prod & !eu}, of which one must match; empty to match always
+ * @param platform the required platform, or null for any
  */
-record Activation(List<String> profiles, @Nullable CloudPlatform platform) {
-    static final Activation ALWAYS = new Activation(List.of(), null);
+record ActivationCondition(List<String> profiles, @Nullable CloudPlatform platform) {
+    static final ActivationCondition ALWAYS = new ActivationCondition(List.of(), null);
 
-    /** What the properties begin with that say it. */
+    /** The prefix of the properties that declare the condition. */
     static final String PREFIX = "spring.config.activate.";
 
     private static final String ON_PROFILE = PREFIX + "on-profile";
     private static final String ON_CLOUD_PLATFORM = PREFIX + "on-cloud-platform";
     private static final ConfigurationPropertyName ACTIVATE = ConfigurationPropertyName.of("spring.config.activate");
 
-    Activation {
+    ActivationCondition {
         for (String expression : profiles) {
             if (!expression.contains("${")) {
-                Profiles.of(expression); // fails if it is none
+                Profiles.of(expression); // Throws if it is malformed.
             }
         }
     }
 
     /**
-     * Reads what a document says.
+     * Reads the condition of a document.
      *
-     * @throws RuntimeException when it names no such platform, or an expression is none
+     * @throws RuntimeException if the platform is unknown or an expression is malformed
      */
-    static Activation of(PropertySource<?> document) {
+    static ActivationCondition of(PropertySource<?> document) {
         Binder binder = new Binder(ConfigurationPropertySources.from(document));
         List<String> profiles =
                 binder.bind(ON_PROFILE, Bindable.listOf(String.class)).orElse(List.of());
-        return new Activation(
+        return new ActivationCondition(
                 List.copyOf(profiles),
                 binder.bind(ON_CLOUD_PLATFORM, CloudPlatform.class).orElse(null));
     }
 
-    /** Whether a property is part of an activation. */
+    /** Returns whether a property is part of a condition. */
     static boolean isNamed(ConfigurationPropertyName property) {
         return ACTIVATE.isAncestorOf(property);
     }
 
-    /** The same, and only with this profile. */
-    Activation and(String profile) {
+    /** Returns a condition that also requires a profile. */
+    ActivationCondition and(String profile) {
         List<String> both = profiles.stream()
                 .map(expression -> "(" + expression + ") & " + profile)
                 .toList();
-        return new Activation(both.isEmpty() ? List.of(profile) : both, platform);
+        return new ActivationCondition(both.isEmpty() ? List.of(profile) : both, platform);
     }
 
-    /** For Spring Boot. */
+    /** Returns the condition as the properties that Spring Boot expects. */
     Map<String, Object> properties() {
         Map<String, Object> properties = new LinkedHashMap<>();
         if (!profiles.isEmpty()) {

@@ -7,13 +7,13 @@ import org.springframework.core.NestedExceptionUtils;
 import org.springframework.validation.FieldError;
 import org.springframework.validation.ObjectError;
 
-/** Describes a failure in one line. */
-final class Faults {
-    private Faults() {}
+/** Describes failures in one line. */
+final class FailureMessages {
+    private FailureMessages() {}
 
     /**
-     * Which property does not bind, and to what, or what validation says of it. The messages of other causes repeat the
-     * value, which may be a password.
+     * Names the property that cannot be bound and its type, or the validation errors. Other messages are not used,
+     * because they repeat the value, which may be a secret.
      */
     static String withoutValue(Throwable failure, String otherwise) {
         String reason = otherwise;
@@ -22,7 +22,7 @@ final class Faults {
                 reason = String.valueOf(bind.getMessage());
             } else if (cause instanceof BindValidationException invalid) {
                 reason += invalid.getValidationErrors().getAllErrors().stream()
-                        .map(Faults::withoutValue)
+                        .map(FailureMessages::withoutValue)
                         .collect(Collectors.joining(", ", ": ", ""));
             }
         }
@@ -38,7 +38,7 @@ final class Faults {
         return field.getField() + " " + (quoted ? "is not valid" : message);
     }
 
-    /** The message of the deepest cause. If it is known which property was wrong, its name comes first. */
+    /** Returns the message of the root cause, preceded by the property name if that is known. */
     static String line(Throwable failure) {
         Throwable root = NestedExceptionUtils.getMostSpecificCause(failure);
         String reason = String.valueOf(root.getMessage());

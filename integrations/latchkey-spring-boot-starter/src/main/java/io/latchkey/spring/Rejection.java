@@ -1,0 +1,36 @@
+package io.latchkey.spring;
+
+import java.io.Serial;
+import java.util.Set;
+import java.util.function.Function;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+
+/**
+ * Why a target cannot use the desired values.
+ *
+ * @param inputs selects the changed properties that can have caused the failure
+ * @param related selects the changed properties to reject along with them if they were published in the same release
+ * @param reason never contains a value, which may be a secret
+ */
+record Rejection(Inputs inputs, Inputs related, String reason) {
+    /** Selects the changed properties that something depends on. */
+    @FunctionalInterface
+    interface Inputs extends Function<PropertyChanges, Set<ConfigurationPropertyName>> {}
+
+    Rejection(Inputs inputs, String reason) {
+        this(inputs, inputs, reason);
+    }
+
+    /** Thrown by a write that fails although its value passed {@link RefreshTarget#prepare}. */
+    static final class WriteFailedException extends RuntimeException {
+        @Serial
+        private static final long serialVersionUID = 1L;
+
+        final transient Rejection rejection;
+
+        WriteFailedException(Rejection rejection, Throwable cause) {
+            super(rejection.reason(), cause);
+            this.rejection = rejection;
+        }
+    }
+}

@@ -1,0 +1,10 @@
+package io.latchkey.spring;
+
+/** The operations that require Spring Cloud. A bean of this type exists only if Spring Cloud is on the class path. */
+interface SpringCloudBridge {
+    /** Destroys the instance of a refresh-scoped bean. */
+    void destroy(String beanName);
+
+    /** Publishes Spring Cloud's events for a change that the beans already have. */
+    void publish(ConfigurationChanged change);
+}
