@@ -1,6 +1,7 @@
 package io.latchkey.server.zk;
 
 import io.latchkey.server.loop.MemoryLedger;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -23,8 +24,8 @@ final class LoopMemory {
     /** The large values that queued frames refer to, with their reference counts. Each value is charged once. */
     private final IdentityHashMap<byte[], Integer> payloads = new IdentityHashMap<>();
 
-    /** The number of connections that are receiving a large request. */
-    private int receiving;
+    /** The connections that were admitted with a large request that is not answered yet. */
+    private final Set<ZkConnection> admitted = new HashSet<>();
 
     private boolean resumeScheduled;
 
@@ -46,17 +47,20 @@ final class LoopMemory {
     }
 
     /**
-     * Whether a connection may read the rest of a large request; if so, {@link #endReceiving} must follow. One
-     * connection always may, so that partial requests cannot block each other.
+     * Whether a connection may read the rest of a large request. One request at a time always may, so that partial
+     * requests cannot block each other.
      */
-    boolean tryBeginReceiving(long bytes) {
-        boolean admitted = receiving == 0 || ledger.requests.hasRoom(bytes);
-        receiving += admitted ? 1 : 0;
-        return admitted;
+    boolean tryAdmit(ZkConnection connection, long bytes) {
+        boolean fits = admitted.isEmpty() || ledger.requests.hasRoom(bytes);
+        if (fits) {
+            admitted.add(connection);
+        }
+        return fits;
     }
 
-    void endReceiving() {
-        receiving--;
+    /** Reports that the large requests of a connection are answered or discarded. */
+    void completed(ZkConnection connection) {
+        admitted.remove(connection);
         freed();
     }
 

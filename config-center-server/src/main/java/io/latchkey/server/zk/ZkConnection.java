@@ -43,6 +43,9 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
     private static final String LOST =
             "the data here is older than what clients have seen: copied from a backup, or begun anew";
 
+    /** A connection that waits for memory is not read, so the server cannot see whether its client is still there. */
+    private static final int ADMISSION_WAIT_MS = 10_000;
+
     private final ZkLoop loop;
     private final Channel channel;
     final String address;
@@ -61,6 +64,9 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
 
     /** Whether memory is reserved for the large request that is being received. */
     private boolean receiving;
+
+    /** Whether {@link LoopMemory#tryAdmit} has admitted a request that is not answered yet. */
+    private boolean hasLargeRequests;
 
     private long reads;
     private long lastProgress;
@@ -169,10 +175,16 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
         int incomplete = frames.incompleteBytes();
         boolean large = incomplete > BufferCharge.SMALL_BYTES;
         if (large && !receiving && mayWork()) {
-            receiving = loop.memory.tryBeginReceiving((long) RequestOrder.COPIES * incomplete);
+            if (processor.order.isEmpty()) {
+                completeLargeRequests();
+            }
+            receiving = loop.memory.tryAdmit(this, (long) RequestOrder.COPIES * incomplete);
+            hasLargeRequests |= receiving;
             if (!receiving) {
                 loop.memory.await(this);
             }
+        } else if (!receiving && processor.order.memoryBytes() <= BufferCharge.SMALL_BYTES) {
+            completeLargeRequests();
         }
         long buffered = receiving ? (long) RequestOrder.COPIES * incomplete : 0;
         requestCharge.resize(Math.max(buffered, frames.capacity()) + processor.order.memoryBytes());
@@ -182,16 +194,17 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
         return receiving || !large;
     }
 
-    private void endReceiving() {
-        if (receiving) {
-            receiving = false;
-            loop.memory.endReceiving();
+    private void completeLargeRequests() {
+        if (hasLargeRequests) {
+            hasLargeRequests = false;
+            loop.memory.completed(this);
         }
     }
 
     private void releaseRequests() {
         frames.release();
-        endReceiving();
+        receiving = false;
+        completeLargeRequests();
         requestCharge.resize(0);
     }
 
@@ -199,14 +212,15 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
     void closeIfStalled(int intervalMs) {
         MemoryLedger ledger = loop.memory.ledger;
         boolean sending = replies.holdsScarceMemory();
-        boolean holding = sending || (receiving && channel.config().isAutoRead() && ledger.requests.isUnderPressure());
+        boolean partial = frames.incompleteBytes() > BufferCharge.SMALL_BYTES && processor.order.isEmpty();
+        boolean holding = sending || (partial && ledger.requests.isUnderPressure());
         long progress = sending ? replies.progress() : reads;
         stalledMs = holding && progress == lastProgress ? stalledMs + intervalMs : 0;
         lastProgress = progress;
-        if (stalledMs >= MemoryLedger.STALL_MS) {
+        if (stalledMs >= (sending || receiving ? MemoryLedger.STALL_MS : ADMISSION_WAIT_MS)) {
             closeForMemory(
                     sending ? ledger.sendBuffers : ledger.requests,
-                    sending ? "the client does not read its responses" : "the client does not complete its request");
+                    sending ? "the client does not read its responses" : "its request is incomplete");
         }
     }
 
@@ -236,7 +250,7 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
             if (!frames.next(reader)) {
                 return false;
             }
-            endReceiving();
+            receiving = false;
             loop.traffic.received(Integer.BYTES + reader.remaining());
             loop.traffic.opened();
             ConnectFrame request = ConnectFrame.decode(reader);
@@ -248,7 +262,7 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
         if (!frames.next(reader)) {
             return false;
         }
-        endReceiving();
+        receiving = false;
         processor.take(reader);
         return true;
     }
