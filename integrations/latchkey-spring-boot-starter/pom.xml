@@ -23,6 +23,8 @@
     <micrometer-3.version>1.15.12</micrometer-3.version>
     <shedlock.version>7.7.0</shedlock.version>
     <spring-cloud.version>4.3.0</spring-cloud.version>
+    <!-- for Spring Boot 4 -->
+    <spring-cloud-5.version>5.0.0</spring-cloud-5.version>
     <!-- that of Spring Boot 3 -->
     <hikari.version>6.3.3</hikari.version>
     <!-- Spring and Reactor as in Spring Boot 3; Kotlin is used only by tests -->
@@ -136,6 +138,12 @@
       <groupId>net.javacrumbs.shedlock</groupId>
       <artifactId>shedlock-spring</artifactId>
       <version>${shedlock.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <!-- the test server's Spring Cloud Config adapter parses YAML with it -->
+      <groupId>org.snakeyaml</groupId>
+      <artifactId>snakeyaml-engine</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -360,6 +368,10 @@
                 <include>**/ImportedFilesTest.java</include>
                 <include>**/LocksOfOthersTest.java</include>
                 <include>**/NotInUseTest.java</include>
+                <include>**/ReconciliationTest.java</include>
+                <include>**/RandomChangesTest.java</include>
+                <include>**/SpringCloudTest.java</include>
+                <include>**/FileRulesCorpusTest.java</include>
                 <include>**/DataSourceTest.java</include>
               </includes>
               <reportNameSuffix>spring-boot-4</reportNameSuffix>
@@ -377,6 +389,11 @@
                 <exclude>com.zaxxer:HikariCP</exclude>
               </classpathDependencyExcludes>
               <additionalClasspathDependencies>
+                <additionalClasspathDependency>
+                  <groupId>org.springframework.cloud</groupId>
+                  <artifactId>spring-cloud-context</artifactId>
+                  <version>${spring-cloud-5.version}</version>
+                </additionalClasspathDependency>
                 <additionalClasspathDependency>
                   <groupId>org.springframework.boot</groupId>
                   <artifactId>spring-boot-starter-actuator</artifactId>

@@ -121,18 +121,28 @@ final class PropertiesValidator {
             if (cause instanceof UnboundConfigurationPropertiesException) {
                 return null; // Raised after successful validation, because every property was skipped.
             }
-            if (!complete && !(cause instanceof BindValidationException invalid && concerns(invalid, changed))) {
-                return null;
+            if (complete) {
+                return new Rejection(inputs, FailureMessages.withoutValue(e, "fails the validation of " + beanName));
             }
-            return new Rejection(inputs, FailureMessages.withoutValue(e, "fails the validation of " + beanName));
+            ConfigurationPropertyName invalid =
+                    cause instanceof BindValidationException errors ? firstInvalid(errors, changed) : null;
+            return invalid == null
+                    ? null
+                    : new Rejection(inputs, "'" + invalid + "' fails the validation of bean '" + beanName + "'");
         }
     }
 
-    private static boolean concerns(BindValidationException invalid, Set<PropertySlot> changed) {
+    private static @Nullable ConfigurationPropertyName firstInvalid(
+            BindValidationException invalid, Set<PropertySlot> changed) {
         ConfigurationPropertyName prefix = invalid.getValidationErrors().getName();
-        return invalid.getValidationErrors().getAllErrors().stream()
+        List<ConfigurationPropertyName> fields = invalid.getValidationErrors().getAllErrors().stream()
                 .filter(FieldError.class::isInstance)
                 .map(error -> prefix.append(ConfigurationPropertyName.adapt(((FieldError) error).getField(), '.')))
-                .anyMatch(name -> changed.stream().anyMatch(slot -> slot.name.equals(name)));
+                .toList();
+        return changed.stream()
+                .map(slot -> slot.name)
+                .filter(fields::contains)
+                .findFirst()
+                .orElse(null);
     }
 }

@@ -50,6 +50,27 @@ final class PropertyChanges {
         }
     }
 
+    private PropertyChanges(PropertyChanges other) {
+        this.from = other.from;
+        this.to = other.to;
+        properties.addAll(other.properties);
+        spellings.putAll(other.spellings);
+    }
+
+    /** Returns a copy in which an imported property also counts as changed if its placeholders refer to a changed one. */
+    PropertyChanges withReferrers(Function<String, Lookups> references) {
+        PropertyChanges extended = new PropertyChanges(this);
+        for (Definition each :
+                isEmpty() ? List.<Definition>of() : to.bySpelling().values()) {
+            if (each.value().contains("${")
+                    && !affecting(references.apply(each.spelling())).isEmpty()) {
+                extended.properties.add(each.property());
+                extended.spellings.put(each.spelling(), each.property());
+            }
+        }
+        return extended;
+    }
+
     static <K> Set<K> union(Map<K, ?> first, Map<K, ?> second) {
         Set<K> keys = new HashSet<>(first.keySet());
         keys.addAll(second.keySet());

@@ -6,6 +6,7 @@ import io.latchkey.spring.BeanRecord.Lifetime;
 import io.latchkey.spring.ImportedNamespace.PendingChange;
 import io.latchkey.spring.PropertySnapshot.Definition;
 import io.latchkey.spring.ReadTracker.StartupReader;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -97,9 +98,23 @@ final class StatusEvaluator {
         private final Map<ImportedKey, KeyStatus> statuses = new HashMap<>();
         private final Map<String, PropertySnapshot> confirmed = Map.copyOf(confirmations);
         private final Map<String, Lookups> references = new HashMap<>();
+        private final Map<PropertySnapshot, PropertyChanges> changes = new HashMap<>();
+
+        /** The current definitions, and the keys whose last change removed one, by property or enclosing list. */
+        private final Map<ConfigurationPropertyName, List<Definition>> definitions;
+
+        private final Map<ConfigurationPropertyName, List<ImportedKey>> removedBy = new HashMap<>();
 
         Evaluation(Round round) {
             this.round = round;
+            this.definitions = round.desired.bySpelling().values().stream()
+                    .collect(Collectors.groupingBy(each -> PropertySnapshot.listOf(each.property())));
+            lastChanged.forEach((key, names) -> names.stream()
+                    .filter(name -> !defines(key, name))
+                    .map(name -> PropertySnapshot.listOf(ConfigurationPropertyName.adapt(name, '.')))
+                    .forEach(whole -> removedBy
+                            .computeIfAbsent(whole, same -> new ArrayList<>())
+                            .add(key)));
         }
 
         void add(ImportedKey key, KeyStatus status) {
@@ -113,7 +128,7 @@ final class StatusEvaluator {
 
         @Override
         public PropertyChanges since(PropertySnapshot earlier) {
-            return round.since(earlier);
+            return changes.computeIfAbsent(earlier, from -> round.since(from).withReferrers(this::referencesOf));
         }
 
         @Override
@@ -265,35 +280,37 @@ final class StatusEvaluator {
             blame(read, open, status);
         }
 
-        /** Assigns a status to the keys that define, have stopped defining, or refer to these properties. */
+        /** Assigns a status to the keys that define these properties or have stopped defining them. */
         private void blame(PropertySnapshot read, Set<ConfigurationPropertyName> properties, KeyStatus status) {
             if (properties.isEmpty()) {
                 return;
             }
             for (ConfigurationPropertyName property : properties) {
-                current().byProperty().getOrDefault(property, List.of()).forEach(each -> add(each.key(), status));
                 for (Definition before : read.byProperty().getOrDefault(property, List.of())) {
                     if (!defines(before.key(), before.spelling())) {
                         add(before.key(), status);
                     }
                 }
             }
-            lastChanged.forEach((key, names) -> {
-                if (names.stream()
-                        .anyMatch(name -> !defines(key, name)
-                                && properties.contains(ConfigurationPropertyName.adapt(name, '.')))) {
-                    add(key, status);
-                }
-            });
-            for (Definition each : current().bySpelling().values()) {
-                boolean refers = each.value().contains("${")
-                        && since(read).affecting(referencesOf(each.spelling())).stream()
-                                .anyMatch(properties::contains);
-                if (refers
-                        || (properties.contains(each.property()) && reads.everRead.containsLiteral(each.spelling()))) {
+            // A list can be defined as one value or by its elements, and is used as a whole.
+            Set<ConfigurationPropertyName> wholes =
+                    properties.stream().map(PropertySnapshot::listOf).collect(Collectors.toSet());
+            for (Definition each : definitionsByWhole(wholes)) {
+                boolean wins = current()
+                        .byProperty()
+                        .getOrDefault(each.property(), List.of())
+                        .contains(each);
+                if (wins || reads.everRead.containsLiteral(each.spelling())) {
                     add(each.key(), status);
                 }
             }
+            wholes.forEach(whole -> removedBy.getOrDefault(whole, List.of()).forEach(key -> add(key, status)));
+        }
+
+        private List<Definition> definitionsByWhole(Set<ConfigurationPropertyName> wholes) {
+            return wholes.stream()
+                    .flatMap(whole -> definitions.getOrDefault(whole, List.of()).stream())
+                    .toList();
         }
 
         private boolean defines(ImportedKey key, String spelling) {
@@ -302,9 +319,9 @@ final class StatusEvaluator {
 
         /** For a file that has changed, only the properties of its last change are of interest. */
         void unreadKeys() {
-            current().byKey().forEach((key, definitions) -> {
+            current().byKey().forEach((key, ofKey) -> {
                 Set<String> changed = lastChanged.get(key);
-                List<String> unread = definitions.values().stream()
+                List<String> unread = ofKey.values().stream()
                         .filter(each -> changed == null || changed.contains(each.spelling()))
                         .filter(each -> !reads.everRead.containsCanonical(each.property())
                                 && !reads.everRead.containsLiteral(each.spelling()))

@@ -206,7 +206,10 @@ class RandomChangesTest {
         if (winner != null) {
             keys.add(winner);
         }
-        if (previous != null && changed.contains(previous) && !previous.equals(winner)) {
+        String remaining = previous == null ? null : accepted.get(previous);
+        if (previous != null
+                && changed.contains(previous)
+                && (remaining == null || winner(Map.of(previous, remaining), property) == null)) {
             keys.add(previous);
         }
         return keys;

@@ -395,6 +395,9 @@ class ReconciliationTest {
         assertThat(put("spring.profiles.active", "prod")).contains(RESTART);
 
         assertThat(put("export.name", "other")).as("no setup code reads it").contains(APPLIED);
+        assertThat(put("export.name", "${stock.url}"))
+                .as("only a live reader uses it")
+                .contains(APPLIED);
         assertThat(put("mail.retries", "3")).contains(APPLIED);
         assertThat(context.getBean(Pools.class).attempts).isEqualTo(6);
         assertThat(put("mail.threads", "1")).as("the value that was copied").contains(APPLIED);
@@ -499,6 +502,9 @@ class ReconciliationTest {
         start(BeanStyles.Records.class);
         assertThat(put("a.yaml", "p.list: [1, 3]")).contains(RESTART, "\"unread\":[]");
         assertThat(put("a.yaml", "p.list: [1, 2]")).contains(APPLIED, "\"unread\":[]");
+        assertThat(delete("a.yaml")).contains(RESTART);
+        assertThat(put("p.list", "3")).contains(RESTART);
+        assertThat(delete("p.list")).as("the record still has the first list").contains(RESTART);
     }
 
     @Test
