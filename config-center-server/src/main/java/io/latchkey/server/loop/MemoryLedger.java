@@ -22,6 +22,7 @@ public final class MemoryLedger {
     public final MemoryAccount watches;
     public final MemoryAccount requests;
     public final MemoryAccount httpBodies;
+    public final MemoryAccount rendering;
     public final MemoryAccount responses;
     public final MemoryAccount sendBuffers;
 
@@ -41,13 +42,24 @@ public final class MemoryLedger {
         watches = new MemoryAccount("watches", "watches and subscriptions", budget.watches(), connectionState);
         requests = new MemoryAccount("requests", "requests on the client port", budget.requests(), null);
         httpBodies = new MemoryAccount("http", "HTTP and gRPC request bodies", budget.http(), null);
+        rendering = new MemoryAccount(
+                "rendering", "responses for Spring and Apollo clients that are being built", budget.responses(), null);
         responses =
                 new MemoryAccount("responses", "responses and events that wait to be sent", budget.responses(), null);
         sendBuffers = new MemoryAccount("sendBuffers", "socket output, off the heap", budget.sendBuffers(), null);
     }
 
     public List<MemoryAccount> accounts() {
-        return List.of(clients, httpClients, watches, connectionState, requests, httpBodies, responses, sendBuffers);
+        return List.of(
+                clients,
+                httpClients,
+                watches,
+                connectionState,
+                requests,
+                httpBodies,
+                rendering,
+                responses,
+                sendBuffers);
     }
 
     /** Warnings about long-lived state that is close to its limit. Buffers fill up briefly in normal operation. */

@@ -205,7 +205,7 @@ public final class ApolloRoom implements OtherClients {
                             + "' may not be read with these credentials"); // not the values of others in its place
                 }
             });
-            return contents.compute(() -> {
+            return contents.compute(ApolloRequests.isFile(plain) ? List.of() : seen.values(), () -> {
                         Map<String, String> found = find(seen, plain);
                         if (found == null) {
                             throw Problem.notFound("'" + application + "' has no '" + name

@@ -29,6 +29,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
@@ -60,6 +61,7 @@ public final class Contents {
     private final Vertx vertx;
     private final HttpLoop loop;
     private final ChangeWaits waits;
+    private final RenderQueue rendering;
     final PollingClients polling;
     private final AccessTree access = new AccessTree();
     private final ChangeIndex changes = new ChangeIndex();
@@ -94,6 +96,7 @@ public final class Contents {
         this.vertx = vertx;
         this.loop = loop;
         this.polling = polling;
+        this.rendering = new RenderQueue(vertx, loop);
         this.waits = new ChangeWaits(vertx, loop.view(), loop.reads());
         vertx.setPeriodic(TIDY_MS, ignored -> polling.tidy());
     }
@@ -176,6 +179,16 @@ public final class Contents {
         } catch (Exception e) {
             return Future.failedFuture(e);
         }
+    }
+
+    /** Like {@link #compute(Callable)}, for work whose memory grows with the size of these namespaces. */
+    public <T> Future<T> compute(Collection<SeenNamespace> namespaces, Callable<T> work) {
+        return closed ? compute(work) : rendering.render(namespaces, work);
+    }
+
+    /** The maximum total length of the values in one page of a list. */
+    long pageBytesMax() {
+        return loop.config().limits().answerBytesMax();
     }
 
     /** The last transaction that has changed a namespace, also for some clients only; 0 if there is none. */

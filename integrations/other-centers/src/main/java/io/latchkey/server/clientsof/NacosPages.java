@@ -28,8 +28,6 @@ import org.jspecify.annotations.Nullable;
  * change ({@code nid}) is the version that it made. Any thread.
  */
 record NacosPages(Contents contents) {
-    /** Of the values in one answer. */
-    private static final long BYTES_MAX = 16_000_000;
 
     private static final int SIZE_MAX = 500;
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern(
@@ -125,8 +123,8 @@ record NacosPages(Contents contents) {
         long bytes = 0;
         for (Map.Entry<String, byte[]> each : page.of(found)) {
             bytes += each.getValue().length;
-            if (bytes > BYTES_MAX) {
-                throw Problem.tooLarge("the values of this page have more than " + BYTES_MAX
+            if (bytes > contents.pageBytesMax()) {
+                throw Problem.tooLarge("the values of this page have more than " + contents.pageBytesMax()
                         + " bytes: ask for less by a smaller pageSize");
             }
             NacosKey key = NacosKey.at(each.getKey(), place.tenant());

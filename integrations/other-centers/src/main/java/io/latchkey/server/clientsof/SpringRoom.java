@@ -25,6 +25,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -108,7 +109,8 @@ public record SpringRoom(Contents contents) implements OtherClients {
                         String text = asItIs ? null : namespace.text(file);
                         return text == null || !text.contains("${")
                                 ? Future.succeededFuture(text(Buffer.buffer(value)))
-                                : contents.compute(() -> text(Buffer.buffer(filled(text, sources, namespaces))));
+                                : contents.compute(
+                                        namespaces, () -> text(Buffer.buffer(filled(text, sources, namespaces))));
                     }
                 }
             }
@@ -210,7 +212,9 @@ public record SpringRoom(Contents contents) implements OtherClients {
             }
         }
         WatchState state = new WatchState(changedAt(tree, sources), WallClock.nowMs());
-        return contents.compute(() -> Reply.ok(json(sources, namespaces, state)));
+        return contents.compute(
+                namespaces.values().stream().filter(Objects::nonNull).toList(),
+                () -> Reply.ok(json(sources, namespaces, state)));
     }
 
     private JsonObject json(Sources sources, Map<String, @Nullable SeenNamespace> namespaces, WatchState state) {

@@ -65,6 +65,42 @@ class NacosGrpcTest extends WithUsers {
         }
     }
 
+    @Test
+    void calls_and_subscriptions_are_charged_until_the_client_disconnects() throws Exception {
+        try (GrpcConnection client =
+                connect("charged", "read orders/", "write orders/").setUp()) {
+            client.listen(
+                    "orders", IntStream.range(0, 100).mapToObj(i -> "key" + i).toArray(String[]::new));
+            assertThat(charged("watches")).isGreaterThan(100_000);
+            String large = "x".repeat(900_000);
+            assertThat(error(client.ask(
+                            "ConfigPublishRequest", key("orders", "large").put("content", large))))
+                    .isZero();
+            for (int i = 0; i < 50; i++) {
+                assertThat(client.ask("ConfigQueryRequest", key("orders", i < 3 ? "large" : "pool.max"))
+                                .getString("content"))
+                        .isIn(large, "17");
+            }
+        }
+        Waiting.until(
+                "the memory is released",
+                () -> charged("watches") + charged("http") + charged("responses") == 0
+                        && charged("httpClients") < 100_000);
+    }
+
+    private long charged(String account) {
+        return Served.json(server.send(server.request("/api/v1/memory")
+                        .header("Authorization", admin)
+                        .GET()))
+                .getJsonArray("accounts")
+                .stream()
+                .map(JsonObject.class::cast)
+                .filter(each -> each.getString("account").equals(account))
+                .findFirst()
+                .orElseThrow()
+                .getLong("bytes");
+    }
+
     private static int error(JsonObject answer) {
         return answer.getInteger("errorCode", 0);
     }

@@ -1,0 +1,45 @@
+package io.latchkey.server.zk;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.latchkey.server.loop.MemoryBudget;
+import io.latchkey.server.loop.MemoryLedger;
+import io.latchkey.zab.tree.Acl;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+class WatchMemoryTest {
+    private final MemoryLedger ledger = new MemoryLedger(new MemoryBudget(16 << 20));
+    private final WatchTable table = new WatchTable(Integer.MAX_VALUE, Integer.MAX_VALUE, ledger.watches);
+
+    private record Watcher(long sessionId) implements WatchingConnection {
+        @Override
+        public boolean mayKnow(EventType type, String path) {
+            return true;
+        }
+
+        @Override
+        public void onEvent(EventType type, String path, long zxid, @Nullable List<Acl> acl) {
+            throw new AssertionError("nothing changes");
+        }
+    }
+
+    @Test
+    void a_leaking_client_is_stopped_and_others_can_still_watch() {
+        Watcher leaking = new Watcher(1);
+        int watches = 0;
+        while (table.problem("/leak/" + watches, leaking) == null) {
+            table.addNodeWatch("/leak/" + watches, leaking);
+            assertThat(++watches).isLessThan(100_000);
+        }
+
+        assertThat(ledger.watches.used()).isBetween(ledger.watches.limit() * 3 / 4, ledger.watches.limit());
+        assertThat(ledger.attention()).anyMatch(warning -> warning.startsWith("watches"));
+        assertThat(table.problem("/locks/predecessor", new Watcher(2))).isNull();
+
+        table.remove("/leak/0", leaking, WatchSelection.ANY);
+        table.removeAll(leaking);
+        assertThat(ledger.connectionState.used()).isZero();
+    }
+}
