@@ -55,6 +55,14 @@ class MoreOfTheSameIT {
     }
 
     @Nested
+    class Floods extends MemoryHarnessIT {
+        @Override
+        int seeds() {
+            return 100;
+        }
+    }
+
+    @Nested
     class FullEpochs extends FullEpochsIT {
         @Override
         int epochs() {

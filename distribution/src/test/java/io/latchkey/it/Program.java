@@ -70,6 +70,7 @@ final class Program implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+        command.addAll(archive(List.of(java(), "-Xmx256m", "-jar", JAR.toString()), "server"));
         command.addAll(List.of("-Xmx" + heapMib + "m", "-XX:TieredStopAtLevel=1", "-jar", JAR.toString()));
         command.addAll(List.of("server", "--config", config.toString()));
         return start(output, command, Map.of());
@@ -119,6 +120,10 @@ final class Program implements AutoCloseable {
 
     static String java() {
         return ProcessHandle.current().info().command().orElse("java");
+    }
+
+    long pid() {
+        return process.pid();
     }
 
     boolean running() {
