@@ -98,6 +98,8 @@ final class LoopMemory {
                 || ledger.responses.isUnderPressure()
                 || ledger.requests.isUnderPressure()) {
             connections.get().forEach(connection -> connection.closeIfStalled(intervalMs));
+        } else {
+            List.copyOf(admitted).forEach(connection -> connection.closeIfStalled(intervalMs));
         }
         resume(Integer.MAX_VALUE);
     }

@@ -43,8 +43,11 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
     private static final String LOST =
             "the data here is older than what clients have seen: copied from a backup, or begun anew";
 
-    /** A connection that waits for memory is not read, so the server cannot see whether its client is still there. */
-    private static final int ADMISSION_WAIT_MS = 10_000;
+    /**
+     * How long a large request may stay incomplete without progress. The server can miss a reset that arrives while it
+     * does not read the connection.
+     */
+    private static final int PARTIAL_REQUEST_MS = 10_000;
 
     private final ZkLoop loop;
     private final Channel channel;
@@ -213,11 +216,12 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
         MemoryLedger ledger = loop.memory.ledger;
         boolean sending = replies.holdsScarceMemory();
         boolean partial = frames.incompleteBytes() > BufferCharge.SMALL_BYTES && processor.order.isEmpty();
-        boolean holding = sending || (partial && ledger.requests.isUnderPressure());
+        boolean pressure = ledger.requests.isUnderPressure();
+        boolean holding = sending || (partial && (receiving || pressure));
         long progress = sending ? replies.progress() : reads;
         stalledMs = holding && progress == lastProgress ? stalledMs + intervalMs : 0;
         lastProgress = progress;
-        if (stalledMs >= (sending || receiving ? MemoryLedger.STALL_MS : ADMISSION_WAIT_MS)) {
+        if (stalledMs >= (sending || (receiving && pressure) ? MemoryLedger.STALL_MS : PARTIAL_REQUEST_MS)) {
             closeForMemory(
                     sending ? ledger.sendBuffers : ledger.requests,
                     sending ? "the client does not read its responses" : "its request is incomplete");
@@ -228,8 +232,8 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
         account.rejected();
         loop.refuses(
                 "memory",
-                "Closing the connection of " + addressAndPort() + ": " + why + ", and the memory for "
-                        + account.purpose() + " is nearly exhausted");
+                "Closing the connection of " + addressAndPort() + ": " + why + ", and it holds memory for "
+                        + account.purpose());
         close(why);
         abandon(); // it may have been closing already, waiting for its last response to be read
     }
