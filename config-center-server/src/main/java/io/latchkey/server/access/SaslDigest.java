@@ -22,7 +22,11 @@ import org.jspecify.annotations.Nullable;
 public final class SaslDigest {
     private static final String REALM = "zk-sasl-md5";
     private static final String SERVICE = "zookeeper/" + REALM;
-    private static final Pattern DIRECTIVE = Pattern.compile("([a-z-]+)=(?:\"((?:[^\"\\\\]|\\\\.)*)\"|([^,\"]*))");
+    private static final Pattern DIRECTIVE =
+            Pattern.compile("(?<![a-z-])([a-z-]++)=(?:\"((?:[^\"\\\\]++|\\\\.)*+)\"|([^,\"]*))");
+
+    /** RFC 2831, section 2.1.2. The response of an unauthenticated client is parsed on the event loop. */
+    private static final int RESPONSE_LENGTH_MAX = 4_096;
 
     private final String nonce;
 
@@ -129,6 +133,9 @@ public final class SaslDigest {
 
     private static Map<String, String> directives(String text) {
         Map<String, String> directives = new HashMap<>();
+        if (text.length() > RESPONSE_LENGTH_MAX) {
+            return directives;
+        }
         Matcher matcher = DIRECTIVE.matcher(text);
         while (matcher.find()) {
             String quoted = matcher.group(2);

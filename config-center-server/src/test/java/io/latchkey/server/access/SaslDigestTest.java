@@ -13,6 +13,7 @@ import javax.security.auth.callback.PasswordCallback;
 import javax.security.sasl.RealmCallback;
 import javax.security.sasl.Sasl;
 import javax.security.sasl.SaslClient;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -45,6 +46,16 @@ class SaslDigestTest {
         return ("qop=auth,realm=\"zk-sasl-md5\",username=\"" + user + "\",nonce=\"a-nonce\",cnonce=\"123\",nc=00000001,"
                         + "digest-uri=\"" + uri + "\",response=" + response)
                 .getBytes(StandardCharsets.UTF_8);
+    }
+
+    @Test
+    void a_response_above_the_protocol_limit_is_not_parsed() {
+        String user = "username=\"ann\",";
+
+        assertThat(SaslDigest.user((user + "x".repeat(4_000)).getBytes(StandardCharsets.UTF_8)))
+                .isEqualTo("ann");
+        assertThat(SaslDigest.user((user + "x".repeat(900_000)).getBytes(StandardCharsets.UTF_8)))
+                .isEmpty();
     }
 
     private static byte[] md5(String text) throws Exception {
