@@ -63,7 +63,7 @@ enum Language {
 
     private String shown(String fence, int place) throws IOException {
         return Pattern.compile("(?s)```" + fence + "\n(.*?)```")
-                .matcher(Files.readString(ROOT.resolve("docs").resolve(folder + ".md")))
+                .matcher(Files.readString(ROOT.resolve("docs/use").resolve(folder + ".md")))
                 .results()
                 .map(found -> found.group(1))
                 .toList()

@@ -17,10 +17,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Whoever types the commands of a page from top to bottom has each of them work when its turn comes. */
+/** Runs the shell commands of each documentation page in order. */
 @Tag("e2e")
 class ManualIT {
-    /** Plays him; beside it lies what he has before he begins, by the name of the page. */
+    /** Runs a page's commands, after the setup script with the page's name in the same directory. */
     private static final Path READER =
             Path.of("src", "test", "resources", "pages", "reader.sh").toAbsolutePath();
 
@@ -47,10 +47,11 @@ class ManualIT {
         return Pages.all();
     }
 
-    /** Those whose commands are for a server that runs. The Chinese ones have the same; packages are tested elsewhere. */
+    /** Pages whose commands need a running server. Chinese pages repeat them; the excluded pages have their own tests. */
     static List<Path> manual() throws IOException {
         return Pages.all().stream()
-                .filter(page -> page.toString().matches(".*/(use|run)/(?!install|kubernetes)[a-z-]+\\.md"))
+                .filter(page -> page.toString()
+                        .matches(".*/(use|run|migrate)/(?!install|kubernetes|deployment|python|node)[a-z-]+\\.md"))
                 .toList();
     }
 

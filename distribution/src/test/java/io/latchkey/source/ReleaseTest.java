@@ -118,7 +118,7 @@ class ReleaseTest {
                 .doesNotContain("SNAPSHOT");
         assertThat(files.get("release-notes.md"))
                 .startsWith("# Latchkey 1.0.0\n")
-                .contains("](https://example.org/latchkey/blob/v1.0.0/docs/run/operations.md#upgrades)");
+                .contains("](https://example.org/latchkey/blob/v1.0.0/docs/run/upgrade.md)");
         assertThat(files.get("SHA256SUMS").lines()).hasSizeGreaterThan(5);
         assertThat(run(1, "one/bin/release", "1.0.0", "--out", "new", "--key", "nobody@example.org"))
                 .contains("gpg has no secret key");

@@ -32,14 +32,14 @@ public final class DoorTable {
         List<Line> lines = new ArrayList<>();
         boolean inside = false;
         for (String line : page()) {
-            if (line.startsWith("| it takes | by HTTP")) {
+            if (line.startsWith("| Required permission | HTTP")) {
                 inside = true;
             } else if (inside && !line.startsWith("|")) {
                 break;
             } else if (inside && !line.startsWith("| ---")) {
                 String[] cells = line.split("\\|", -1);
-                lines.add(new Line(
-                        rule(cells[1]), !cells[1].strip().equals("nothing"), quoted(cells[2]), quoted(cells[3])));
+                lines.add(
+                        new Line(rule(cells[1]), !cells[1].strip().equals("None"), quoted(cells[2]), quoted(cells[3])));
             }
         }
         assertThat(lines).hasSizeGreaterThan(8);

@@ -66,9 +66,9 @@ final class AccessObservations {
             see("an address of IPv6", "err ", create("/a", acl(ALL_RIGHTS, "ip", "::1"))),
             see("scheme super in an ACL", "err ", create("/a", acl(ALL_RIGHTS, "super", "x"))),
             see("scheme sasl in an ACL", "err -114", create("/p"), create("/p/a", acl(ALL_RIGHTS, "sasl", "anna")))
-                    .butOurs("err 0", "ACLs of the schemes `sasl` and `x509`"),
+                    .butOurs("err 0", "ACLs with the `sasl` and `x509` schemes"),
             see("scheme x509 in an ACL", "err -114", create("/p"), create("/p/a", acl(ALL_RIGHTS, "x509", "CN=anna")))
-                    .butOurs("err 0", "ACLs of the schemes `sasl` and `x509`"),
+                    .butOurs("err 0", "ACLs with the `sasl` and `x509` schemes"),
             see("no rights for anybody", "err 0", create("/a", acl(0, "world", "anyone"))),
             see("rights that there are not", "err ", create("/a", acl(64, "world", "anyone"))),
             see("auth stands for who one is", "err -114", create("/a", acl(ALL_RIGHTS, "auth", ""))),
@@ -171,13 +171,13 @@ final class AccessObservations {
             // what the server has itself
             see("nobody writes to /zookeeper/config", "err -102", set("/zookeeper/config", "x")),
             see("anybody reads /zookeeper/config", "versions 0 0 -1", get("/zookeeper/config"))
-                    .butOurs("versions 0 0 0", "the ACL of `/zookeeper/config`"),
+                    .butOurs("versions 0 0 0", "The ACL of `/zookeeper/config`"),
             see("the ACL of /zookeeper/config", "versions 0 0 -1", getAcl("/zookeeper/config"))
-                    .butOurs("[1,s{'world,'anyone}", "the ACL of `/zookeeper/config`"),
+                    .butOurs("[1,s{'world,'anyone}", "The ACL of `/zookeeper/config`"),
             see("the ACL of /zookeeper/quota", "err 0", getAcl("/zookeeper/quota")),
             see("a node in /zookeeper", "err 0", create("/zookeeper/x")),
             see("reconfig of a server that is alone", "err -123", reconfig())
-                    .butOurs("err -8", "reconfig is on, for the super user"));
+                    .butOurs("err -8", "reconfig is enabled for the super user"));
 
     private AccessObservations() {}
 

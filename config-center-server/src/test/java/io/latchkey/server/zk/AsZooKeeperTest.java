@@ -119,7 +119,7 @@ class AsZooKeeperTest {
     @Test
     void names_of_mntr_are_there_or_in_the_manuals_list_of_those_that_are_not() throws IOException {
         String manual = Files.readString(Path.of("../docs/run/monitoring.md"));
-        String table = manual.substring(manual.indexOf("| left out |"));
+        String table = manual.substring(manual.indexOf("| Omitted metrics |"));
         List<Pattern> leftOut = new ArrayList<>();
         for (String row : table.lines().takeWhile(line -> line.startsWith("|")).toList()) {
             Matcher name = Pattern.compile("`([a-z0-9_*]+)`").matcher(row.substring(0, row.indexOf('|', 1)));

@@ -65,10 +65,10 @@ final class FrameObservations {
                         "reply to 7 err -6; closed",
                         frame(13, "00000002" + "2f61" + "00000000")),
                 sent("createSession", "reply to 7 err -5; open", frame(-10, ""))
-                        .butOurs("reply to 7 err -6; closed", "deleteContainer and createSession from a client: -6"),
+                        .butOurs("reply to 7 err -6; closed", "deleteContainer and createSession from a client"),
                 sent("the error transaction", "reply to 7 err -6; closed", frame(-1, "")),
                 sent("deleteContainer", "closed", frame(20, "00000002" + "2f61"))
-                        .butOurs("reply to 7 err -6; closed", "deleteContainer and createSession from a client: -6"),
+                        .butOurs("reply to 7 err -6; closed", "deleteContainer and createSession from a client"),
                 // order and numbers
                 on(
                         "any number is answered, twice too",

@@ -55,7 +55,7 @@ final class MultiObservations {
             see("a bad scheme in a multi", "\n      -1 -114", multi(make("/a", acl(31, "nonsense", "x")))),
             see("an empty ACL in a multi", "\n      -1 -114", multi(make("/a", List.of()))),
             see("a null ACL in a multi", "err -5", multi(make("/a", null)))
-                    .butOurs("-1 -114", "a null ACL in a multi fails that op with -114"),
+                    .butOurs("-1 -114", "A null ACL in a multi fails"),
             see(
                     "a right that lacks in a multi",
                     "\n      -1 -102",
@@ -123,7 +123,7 @@ final class MultiObservations {
                     create("/a", acl(30, "world", "anyone")),
                     multiRead(Op.getData("/a"))),
             see("a write in a multiRead", "err -5, zxid start: body of 9", multiRead(make("/a")))
-                    .butOurs("err -5, zxid start: body of 0", "a multiRead with a write in it"),
+                    .butOurs("err -5, zxid start: body of 0", "A multiRead that contains a write"),
             see("data of a multi is there behind it", "[120]", create("/a"), multi(write("/a", -1)), get("/a")));
 
     private MultiObservations() {}

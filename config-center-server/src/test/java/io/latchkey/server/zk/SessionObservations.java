@@ -36,7 +36,7 @@ final class SessionObservations {
             on("a connect that is cut", "closed", port -> connectBytes(port, WHOLE - 2)),
             on("a connect of three bytes", "closed", port -> connectBytes(port, 3)),
             on("a connect with bytes behind it", "37", port -> connectBytes(port, 99))
-                    .butOurs("closed", "bytes behind a connect request that are not our own extension"),
+                    .butOurs("closed", "Unknown bytes after a connect request"),
             on("the shortest timeout", "4000", port -> timeout(port, 1)),
             on("a timeout within the limits", "5001", port -> timeout(port, 5_001)),
             on("a timeout of 0", "4000", port -> timeout(port, 0)),
@@ -77,7 +77,7 @@ final class SessionObservations {
                             "a client that has seen what no server has",
                             "closed",
                             port -> first(port, new ConnectRequest(0, Long.MAX_VALUE, 9_000, 0, new byte[16], false)))
-                    .butOurs("timeout 9000", "a client that has seen what no server has starts over"),
+                    .butOurs("timeout 9000", "A client that is ahead of all servers"),
             on(
                     "a session that nobody knows",
                     "timeout 0, session 0, password 0; closed",
@@ -125,7 +125,7 @@ final class SessionObservations {
                             (first, session, second) -> ""
                                     + second.connect(session.getSessionId(), session.getPasswd(), 20_000)
                                             .getTimeOut())
-                    .butOurs("30000", "a reattached session keeps its timeout"),
+                    .butOurs("30000", "A resumed session keeps its timeout"),
             taken(
                     "a wrong password",
                     "timeout 0, session 0, password 0; closed",
@@ -135,7 +135,7 @@ final class SessionObservations {
                         second.connect(session.getSessionId(), new byte[16], 30_000);
                         return fate(first);
                     })
-                    .butOurs("open", "a wrong password does not disturb the session's client"),
+                    .butOurs("open", "A wrong session password does not affect"),
             taken(
                     "a wrong password does not end the session",
                     "timeout 30000, session new",

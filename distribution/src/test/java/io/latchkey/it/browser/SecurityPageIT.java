@@ -56,7 +56,7 @@ class SecurityPageIT {
     /** What the page says to type or to write, in its order. */
     private static List<String> blocks() throws IOException {
         String page = Files.readString(Path.of("../docs/run/security.md"));
-        String section = page.substring(page.indexOf("\n## Ten minutes"), page.indexOf("\n## Ports"));
+        String section = page.substring(page.indexOf("\n## Enabling TLS"), page.indexOf("\n## Authentication by port"));
         return BLOCK.matcher(section).results().map(block -> block.group(2)).toList();
     }
 
