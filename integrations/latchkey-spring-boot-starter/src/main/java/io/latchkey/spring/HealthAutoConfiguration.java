@@ -57,10 +57,10 @@ public class HealthAutoConfiguration {
         }
     }
 
-    /** What an application can tell of its connections and values. */
+    /** The state of the connections and of the imported keys. */
     private record Report(
             ObjectProvider<LazyClient<?>> connections, ObjectProvider<ConfigWatchLifecycle> configuration) {
-        /** Of the application's clients. Those that nobody has needed yet are left out. */
+        /** Returns the state of each client that is in use. */
         Map<String, ConnectionState> states() {
             Map<String, ConnectionState> states = new LinkedHashMap<>();
             connections.forEach(connection -> {
@@ -78,7 +78,7 @@ public class HealthAutoConfiguration {
             return states.isEmpty() ? "UNKNOWN" : allConnected ? "UP" : "DOWN";
         }
 
-        /** An application that can't use a value goes on with the one before, so that changes no status. */
+        /** A key that is not applied does not affect the status, because the previous value stays in use. */
         Map<String, Object> details(Map<String, ConnectionState> states) {
             Map<String, Object> details = new LinkedHashMap<>(states);
             for (WhyUnused kind : WhyUnused.values()) {

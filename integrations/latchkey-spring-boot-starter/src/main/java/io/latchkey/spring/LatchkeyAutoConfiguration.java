@@ -19,8 +19,9 @@ import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
 
 /**
- * Defines the clients as beans, and the beans that follow changes of the configuration. An application that has a
- * {@link ClientOptions}, {@link LockClient} or {@link ConfigClient} of its own keeps that.
+ * Auto-configures the lock and configuration clients, and live updates of imported namespaces. The clients connect on
+ * first use and are closed after all other beans. An application's own {@link ClientOptions}, {@link LockClient} or
+ * {@link ConfigClient} bean replaces the default one.
  */
 @AutoConfiguration
 @EnableConfigurationProperties(LatchkeyProperties.class)

@@ -81,7 +81,7 @@ class RandomChangesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {101, 102})
+    @ValueSource(longs = {6, 8})
     void applied_keys_match_a_fresh_instance(long seed) throws Exception {
         run(seed, STEPS / 2);
     }
@@ -100,7 +100,7 @@ class RandomChangesTest {
 
     private void run(long seed, int steps) throws Exception {
         random = new Random(seed * 0x9E3779B97F4A7C15L);
-        namespace = "random" + seed;
+        namespace = "random" + seed + "x" + steps;
         boolean liveOnly = seed % 3 == 0;
         BeanStyles.LIVE.stream().filter(style -> random.nextInt(4) > 0).forEach(styles::add);
         BeanStyles.FIXED.stream()
