@@ -12,6 +12,7 @@ import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
@@ -26,7 +27,10 @@ final class RenderQueue {
     private static final int SMALL_BYTES = 256 << 10;
     private static final int RETRY_MS = 20;
 
-    private record Task(long bytes, Supplier<Future<?>> start) {}
+    /** Clients have timed out by then, and rendering for them would only delay the others. */
+    private static final long WAIT_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
+
+    private record Task(long bytes, long queuedNanos, Promise<?> result, Supplier<Future<?>> start) {}
 
     private final Vertx vertx;
     private final HttpLoop loop;
@@ -60,12 +64,20 @@ final class RenderQueue {
                                     + " MB of heap to be sent in one response, which is not available; split them, free memory, or increase the heap"));
         }
         Promise<T> result = Promise.promise();
-        waiting.add(new Task(bytes, () -> vertx.executeBlocking(work, false).andThen(result)));
+        waiting.add(new Task(
+                bytes,
+                System.nanoTime(),
+                result,
+                () -> vertx.executeBlocking(work, false).andThen(result)));
         startNext();
         return result.future();
     }
 
     private void startNext() {
+        while (!waiting.isEmpty() && System.nanoTime() - waiting.element().queuedNanos() > WAIT_NANOS_MAX) {
+            account.rejected();
+            waiting.remove().result().fail(Problem.overloaded("too many large responses are being built; retry later"));
+        }
         while (!waiting.isEmpty() && (account.hasRoom(waiting.element().bytes()) || account.used() == 0)) {
             Task task = waiting.remove();
             account.charge(task.bytes());
