@@ -90,16 +90,17 @@ public record CertificateFile(String name, byte[] content) {
             KeyStore store = KeyStore.getInstance(type);
             store.load(new ByteArrayInputStream(content), secret(password));
             if (store.size() == 0) {
-                throw new IOException(name + " has nothing that Java trusts. PKCS#12 of OpenSSL is so if it has no key:"
-                        + " give the certificates in PEM");
+                throw new IOException(name
+                        + " contains no trusted certificates. Java ignores the certificates in an OpenSSL PKCS#12 file without"
+                        + " a key; provide them in PEM format");
             }
             return store;
         } catch (GeneralSecurityException | IOException | RuntimeException e) { // Java's answer to damaged ones
             if (e.getCause() instanceof UnrecoverableKeyException) {
-                String why = password == null ? "it needs a password, and none is given" : "the password is wrong";
-                throw new IOException(name + " can't be read: " + why, e);
+                String why = password == null ? "a password is required" : "wrong password";
+                throw new IOException("cannot read " + name + ": " + why, e);
             }
-            String why = e.getMessage() == null ? "it is damaged" : e.getMessage();
+            String why = e.getMessage() == null ? "the file is corrupt" : e.getMessage();
             throw why.startsWith(name) ? new IOException(why, e) : unreadable(why, e);
         }
     }
@@ -109,7 +110,7 @@ public record CertificateFile(String name, byte[] content) {
     }
 
     private IOException unreadable(String why, Exception cause) {
-        return new IOException(name + " can't be read as certificates or key: " + why, cause);
+        return new IOException("cannot read certificates or a key from " + name + ": " + why, cause);
     }
 
     private List<FilePart> parts() throws IOException {
@@ -126,7 +127,7 @@ public record CertificateFile(String name, byte[] content) {
             certificates.addAll(certificates(part));
         }
         if (certificates.isEmpty()) {
-            throw new IOException(name + " has no certificate, but " + words(parts));
+            throw new IOException(name + " must contain a certificate, but contains " + words(parts));
         }
         return certificates;
     }
@@ -149,7 +150,7 @@ public record CertificateFile(String name, byte[] content) {
             }
             return found;
         } catch (GeneralSecurityException e) {
-            throw unreadable("a certificate in it is damaged: " + e.getMessage(), e);
+            throw unreadable("a certificate is corrupt: " + e.getMessage(), e);
         }
     }
 
@@ -169,14 +170,14 @@ public record CertificateFile(String name, byte[] content) {
             }
         }
         if (key == null) {
-            throw new IOException(name + " has no private key, but " + words(parts));
+            throw new IOException(name + " must contain a private key, but contains " + words(parts));
         }
         return key;
     }
 
     private static String words(List<FilePart> parts) {
         return parts.isEmpty()
-                ? "nothing else that could be read"
+                ? "nothing recognizable"
                 : parts.stream().map(FilePart::toString).distinct().collect(Collectors.joining(", "));
     }
 
@@ -285,7 +286,7 @@ public record CertificateFile(String name, byte[] content) {
                 case FilePart.ENCRYPTED_KEY -> key(KeyEncryption.open(bytes, password));
                 case FilePart.RSA_KEY -> key(pkcs8(RSA_ID, NO_PARAMETERS, bytes));
                 case FilePart.EC_KEY -> key(pkcs8(EC_ID, curve(bytes, curve), bytes));
-                default -> throw new IOException("it has " + part);
+                default -> throw new IOException("it contains " + part);
             };
         }
 
@@ -304,7 +305,7 @@ public record CertificateFile(String name, byte[] content) {
                 }
             }
             if (otherwise == null) {
-                throw new IOException("its key does not name its curve");
+                throw new IOException("the key does not specify its curve");
             }
             return otherwise;
         }
@@ -314,17 +315,16 @@ public record CertificateFile(String name, byte[] content) {
             String id = algorithm.get(0).objectId();
             String name = ALGORITHMS.get(id);
             if (name == null) {
-                throw new IOException("its key is of the kind " + id + ", and TLS takes RSA, EC and EdDSA");
+                throw new IOException("unsupported key algorithm " + id + "; TLS requires RSA, EC or EdDSA");
             }
             if (id.equals(EC) && algorithm.size() > 1 && algorithm.get(1).tag() == Der.SEQUENCE) {
                 throw new IOException(
-                        "its key describes a curve instead of naming it: 'openssl ec -param_enc named_curve'"
-                                + " makes one that does");
+                        "the key uses explicit curve parameters; convert it with 'openssl ec -param_enc named_curve'");
             }
             try {
                 return KeyFactory.getInstance(name).generatePrivate(new PKCS8EncodedKeySpec(pkcs8));
             } catch (GeneralSecurityException e) {
-                throw new IOException("Java can't use its " + name + " key: " + e.getMessage(), e);
+                throw new IOException("the JVM cannot load the " + name + " key: " + e.getMessage(), e);
             }
         }
     }
@@ -350,13 +350,13 @@ public record CertificateFile(String name, byte[] content) {
 
         /** What people take for a certificate or its key. */
         private static final Map<String, String> OTHERS = Map.of(
-                "CERTIFICATE REQUEST", "a request, of which an authority makes a certificate",
-                "NEW CERTIFICATE REQUEST", "a request, of which an authority makes a certificate",
+                "CERTIFICATE REQUEST", "a certificate signing request (CSR)",
+                "NEW CERTIFICATE REQUEST", "a certificate signing request (CSR)",
                 "PUBLIC KEY", "a public key",
-                "OPENSSH PRIVATE KEY", "a key for SSH: 'ssh-keygen -p -m PEM -f FILE' makes one for TLS of it",
-                "DSA PRIVATE KEY", "a DSA key, which TLS has given up",
-                "X509 CRL", "a list of revoked certificates",
-                "PGP PRIVATE KEY BLOCK", "a key of PGP");
+                "OPENSSH PRIVATE KEY", "an OpenSSH key; convert it with 'ssh-keygen -p -m PEM -f FILE'",
+                "DSA PRIVATE KEY", "a DSA key, which TLS no longer supports",
+                "X509 CRL", "a certificate revocation list (CRL)",
+                "PGP PRIVATE KEY BLOCK", "a PGP key");
 
         static boolean isPem(byte[] file) {
             return new String(file, StandardCharsets.ISO_8859_1).contains(MARK);
@@ -377,8 +377,8 @@ public record CertificateFile(String name, byte[] content) {
             }
             int rest = text.indexOf(MARK, end);
             if (rest >= 0) {
-                throw new IOException("it is cut off: what begins with '"
-                        + text.substring(rest).lines().findFirst().orElse("") + "' has no end");
+                throw new IOException("the file is truncated: '"
+                        + text.substring(rest).lines().findFirst().orElse("") + "' has no END line");
             }
             return parts;
         }
@@ -397,7 +397,7 @@ public record CertificateFile(String name, byte[] content) {
             try {
                 return new FilePart(label, headers, Base64.getDecoder().decode(base64.toString()));
             } catch (IllegalArgumentException e) {
-                throw new IOException("what stands below '" + MARK + label + "-----' is damaged: " + e.getMessage(), e);
+                throw new IOException("the block '" + MARK + label + "-----' is corrupt: " + e.getMessage(), e);
             }
         }
 
@@ -407,7 +407,7 @@ public record CertificateFile(String name, byte[] content) {
             try {
                 parts = Der.sequence(file, 2);
             } catch (IOException e) {
-                throw new IOException("it is none of PEM, PKCS#12, JKS and DER", e);
+                throw new IOException("the format must be PEM, PKCS#12, JKS or DER", e);
             }
             Der first = parts.get(0);
             int second = parts.get(1).tag();

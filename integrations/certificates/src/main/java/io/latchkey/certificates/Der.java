@@ -35,13 +35,13 @@ record Der(int tag, byte[] content) {
             if (length >= LONG_LENGTH) {
                 int size = length - LONG_LENGTH;
                 if (size < 1 || size > LENGTH_BYTES_MAX || begin + size > bytes.length) {
-                    throw new IOException("it is cut off or damaged");
+                    throw new IOException("the DER data is truncated or corrupt");
                 }
                 length = new BigInteger(1, Arrays.copyOfRange(bytes, begin, begin + size)).intValue();
                 begin += size;
             }
             if (length > bytes.length - begin) {
-                throw new IOException("it is cut off or damaged");
+                throw new IOException("the DER data is truncated or corrupt");
             }
             at = begin + length;
             found.add(new Der(tag, Arrays.copyOfRange(bytes, begin, at)));
@@ -53,7 +53,7 @@ record Der(int tag, byte[] content) {
     static List<Der> sequence(byte[] bytes, int min) throws IOException {
         List<Der> all = all(bytes);
         if (all.isEmpty() || all.get(0).tag != SEQUENCE) {
-            throw new IOException("it is damaged, or something else than it says");
+            throw new IOException("the DER data is corrupt or has an unexpected structure");
         }
         return all.get(0).parts(min);
     }
@@ -62,14 +62,14 @@ record Der(int tag, byte[] content) {
     List<Der> parts(int min) throws IOException {
         List<Der> parts = all(content);
         if (parts.size() < min) {
-            throw new IOException("it is damaged, or something else than it says");
+            throw new IOException("the DER data is corrupt or has an unexpected structure");
         }
         return parts;
     }
 
     int number() throws IOException {
         if (content.length == 0 || content.length > Integer.BYTES) {
-            throw new IOException("it is damaged: a number in it is none");
+            throw new IOException("the DER data is corrupt: invalid integer");
         }
         return new BigInteger(content).intValue();
     }

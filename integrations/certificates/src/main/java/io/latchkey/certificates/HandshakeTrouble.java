@@ -11,10 +11,10 @@ import org.jspecify.annotations.Nullable;
 /** Says why two programs can't agree on TLS. Java often says only that a check has failed. */
 public final class HandshakeTrouble {
     /** In the reason when the other end has to replace its certificate. */
-    public static final String SHOWN_EXPIRED = "that it shows has expired";
+    public static final String SHOWN_EXPIRED = "presented by the peer has expired";
 
     /** In the reason when the other end dislikes the certificate of this one. */
-    public static final String SHOWN_TO_IT = "the certificate shown to it";
+    public static final String SHOWN_TO_IT = "the certificate presented to it";
 
     private static final String ALERT = "Received fatal alert: ";
 
@@ -32,21 +32,24 @@ public final class HandshakeTrouble {
                 return "the certificate" + of(judged) + " " + SHOWN_EXPIRED + ": "
                         + (judged == null
                                 ? each.getMessage()
-                                : "it ended " + judged.getNotAfter().toInstant());
+                                : "it expired at " + judged.getNotAfter().toInstant());
             } else if (each instanceof CertificateNotYetValidException) {
-                return "the certificate" + of(judged) + " that it shows is not valid yet, or the clock here is wrong: "
+                return "the certificate" + of(judged)
+                        + " presented by the peer is not valid yet, or the local clock is wrong: "
                         + (judged == null
                                 ? each.getMessage()
-                                : "it begins " + judged.getNotBefore().toInstant());
+                                : "it is valid from " + judged.getNotBefore().toInstant());
             } else if (each instanceof CertPathBuilderException) {
-                return "no authority that is trusted here has signed the certificate that it shows";
+                return "the peer's certificate is not signed by a trusted CA";
             }
         }
         String text = last.getMessage() == null ? last.toString() : last.getMessage();
         if (text.startsWith(ALERT)) {
             return alert(text.substring(ALERT.length()));
         }
-        return text.equals("Empty client certificate chain") ? "it shows no certificate of a trusted authority" : text;
+        return text.equals("Empty client certificate chain")
+                ? "the peer presented no certificate from a trusted CA"
+                : text;
     }
 
     private static @Nullable X509Certificate judged(CertPathValidatorException invalid) {
@@ -67,11 +70,12 @@ public final class HandshakeTrouble {
     /** What the other end says of this one. */
     private static String alert(String name) {
         return switch (name) {
-            case "certificate_expired" -> "it says that " + SHOWN_TO_IT + " has expired (" + ALERT + name + ")";
-            case "certificate_revoked" -> "it says that " + SHOWN_TO_IT + " is revoked (" + ALERT + name + ")";
+            case "certificate_expired" ->
+                "the peer reports that " + SHOWN_TO_IT + " has expired (" + ALERT + name + ")";
+            case "certificate_revoked" -> "the peer reports that " + SHOWN_TO_IT + " is revoked (" + ALERT + name + ")";
             case "unknown_ca", "certificate_unknown", "bad_certificate" ->
-                "it does not trust " + SHOWN_TO_IT + " (" + ALERT + name + ")";
-            case "certificate_required" -> "it wants to see a certificate (" + ALERT + name + ")";
+                "the peer does not trust " + SHOWN_TO_IT + " (" + ALERT + name + ")";
+            case "certificate_required" -> "the peer requires a client certificate (" + ALERT + name + ")";
             default -> ALERT + name;
         };
     }

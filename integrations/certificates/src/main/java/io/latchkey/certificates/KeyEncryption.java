@@ -96,7 +96,7 @@ final class KeyEncryption {
         } catch (GeneralSecurityException e) {
             throw trouble(e);
         } catch (IllegalArgumentException e) {
-            throw new IOException("its key is damaged: " + e.getMessage(), e);
+            throw new IOException("the key is corrupt: " + e.getMessage(), e);
         }
     }
 
@@ -131,7 +131,7 @@ final class KeyEncryption {
         try {
             byte[] first = HexFormat.of().parseHex(parts.length < 2 ? "" : parts[1].strip());
             if (first.length < SALT_BYTES) {
-                throw new IOException("its key is damaged: the header DEK-Info is cut off");
+                throw new IOException("the key is corrupt: the DEK-Info header is truncated");
             }
             MessageDigest digest = MessageDigest.getInstance("MD5");
             ByteArrayOutputStream key = new ByteArrayOutputStream();
@@ -147,7 +147,7 @@ final class KeyEncryption {
         } catch (GeneralSecurityException e) {
             throw trouble(e);
         } catch (IllegalArgumentException e) {
-            throw new IOException("its key is damaged: the header DEK-Info is no number", e);
+            throw new IOException("the key is corrupt: the DEK-Info header is not hexadecimal", e);
         }
     }
 
@@ -157,14 +157,14 @@ final class KeyEncryption {
         cipher.init(Cipher.DECRYPT_MODE, new SecretKeySpec(key, kind.algorithm), new IvParameterSpec(first));
         byte[] plain = cipher.doFinal(bytes);
         if (plain.length == 0 || plain[0] != Der.SEQUENCE) {
-            throw new BadPaddingException("one wrong password in 256 gives something that looks right at its end");
+            throw new BadPaddingException("the padding is valid, but the content is not a key");
         }
         return plain;
     }
 
     private static String given(@Nullable String password) throws IOException {
         if (password == null) {
-            throw new IOException("its key is encrypted, and no password is given");
+            throw new IOException("the key is encrypted, but no password was provided");
         }
         return password;
     }
@@ -179,12 +179,12 @@ final class KeyEncryption {
 
     private static IOException trouble(GeneralSecurityException e) {
         return e instanceof BadPaddingException || e instanceof InvalidKeyException
-                ? new IOException("the password is not that of its key", e)
+                ? new IOException("wrong password for the key", e)
                 : unknown(String.valueOf(e.getMessage()));
     }
 
     private static IOException unknown(String way) {
-        return new IOException("its key is encrypted in a way that Java does not know (" + way
-                + "): 'openssl pkcs8 -topk8 -v2 aes256' makes one that it does");
+        return new IOException("the key uses an encryption scheme that the JVM does not support (" + way
+                + "); convert it with 'openssl pkcs8 -topk8 -v2 aes256'");
     }
 }

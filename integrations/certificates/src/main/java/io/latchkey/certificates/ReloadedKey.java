@@ -105,7 +105,7 @@ public final class ReloadedKey extends X509ExtendedKeyManager {
         } catch (GeneralSecurityException e) {
             throw new IOException(files + ": " + e.getMessage(), e);
         }
-        throw new IOException(files + " has no certificate with its private key");
+        throw new IOException(files + " contains no certificate with a private key");
     }
 
     /** Checks that key and certificate belong together. Otherwise each handshake would fail. */
@@ -114,7 +114,7 @@ public final class ReloadedKey extends X509ExtendedKeyManager {
         PrivateKey key = (PrivateKey) store.getKey(alias, files.secret());
         X509Certificate certificate = (X509Certificate) store.getCertificate(alias);
         if (!KeyPairs.fit(key, certificate.getPublicKey())) {
-            throw new IOException(files + ": the private key is not that of the first certificate");
+            throw new IOException(files + ": the private key does not match the first certificate");
         }
     }
 

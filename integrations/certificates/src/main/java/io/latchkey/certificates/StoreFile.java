@@ -44,11 +44,11 @@ public record StoreFile(
     private static String read(Path path) throws IOException {
         try {
             if (Files.size(path) > BYTES_MAX) {
-                throw new IOException("it is too long for certificates");
+                throw new IOException("the file is too large for a certificate file");
             }
             return new String(Files.readAllBytes(path), StandardCharsets.ISO_8859_1);
         } catch (NoSuchFileException e) {
-            throw new IOException("cannot read " + path + ": there is no such file", e);
+            throw new IOException("cannot read " + path + ": file not found", e);
         } catch (AccessDeniedException e) {
             throw new IOException("cannot read " + path + ": permission denied", e);
         } catch (IOException e) {

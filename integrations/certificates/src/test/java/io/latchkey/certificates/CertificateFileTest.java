@@ -125,27 +125,28 @@ class CertificateFileTest {
 
     @Test
     void what_cannot_be_read_is_named_for_what_it_is() throws Exception {
-        assertTrouble("ec.crt", "ec-explicit.key", PASSWORD, "describes a curve instead of naming it");
-        assertTrouble("rsa.crt", "rsa-scrypt.key", PASSWORD, "encrypted in a way that Java does not know");
-        assertTrouble("rsa.crt", "rsa.crt", null, "rsa.crt has no private key, but a certificate");
-        assertTrouble("rsa.crt", "public.key", null, "public.key has no private key, but a public key");
-        assertTrouble("request.csr", "rsa.key", null, "request.csr has no certificate, but a request");
-        assertTrouble("rsa.key", "rsa.key", null, "rsa.key has no certificate, but a private key");
+        assertTrouble("ec.crt", "ec-explicit.key", PASSWORD, "uses explicit curve parameters");
+        assertTrouble("rsa.crt", "rsa-scrypt.key", PASSWORD, "an encryption scheme that the JVM does not support");
+        assertTrouble("rsa.crt", "rsa.crt", null, "rsa.crt must contain a private key, but contains a certificate");
+        assertTrouble(
+                "rsa.crt", "public.key", null, "public.key must contain a private key, but contains a public key");
+        assertTrouble("request.csr", "rsa.key", null, "request.csr must contain a certificate, but contains a");
+        assertTrouble("rsa.key", "rsa.key", null, "rsa.key must contain a certificate, but contains a private key");
         for (String key : List.of("rsa-aes256.key", "rsa-des3.key", "rsa-pbe-3des.key", "rsa-pkcs1-des3.key")) {
-            assertTrouble("rsa.crt", key, null, key + " can't be read", "no password is given");
-            assertTrouble("rsa.crt", key, "wrong", key + " can't be read", "the password is not that of its key");
+            assertTrouble("rsa.crt", key, null, "from " + key, "no password was provided");
+            assertTrouble("rsa.crt", key, "wrong", "from " + key, "wrong password for the key");
         }
-        assertThatThrownBy(() -> file("rsa.p12").identity(null, null)).hasMessageContaining("needs a password");
-        assertThatThrownBy(() -> file("rsa.p12").identity(null, "wrong")).hasMessageContaining("password is wrong");
+        assertThatThrownBy(() -> file("rsa.p12").identity(null, null)).hasMessageContaining("a password is required");
+        assertThatThrownBy(() -> file("rsa.p12").identity(null, "wrong")).hasMessageContaining("wrong password");
         assertThatThrownBy(() -> file("root.p12").authorities(PASSWORD))
-                .hasMessageContaining("nothing that Java trusts", "in PEM");
+                .hasMessageContaining("no trusted certificates", "in PEM");
         assertThatThrownBy(() -> text("-----BEGIN CERTIFICATE-----\nMIIB").authorities(null))
-                .hasMessageContaining("some.pem can't be read", "it is cut off");
+                .hasMessageContaining("some.pem", "truncated");
         assertThatThrownBy(() -> text("-----BEGIN CERTIFICATE-----\nMI$B\n-----END CERTIFICATE-----")
                         .authorities(null))
-                .hasMessageContaining("is damaged");
-        assertThatThrownBy(() -> text("hello").authorities(null)).hasMessageContaining("none of PEM, PKCS#12, JKS");
-        assertThatThrownBy(() -> text("").authorities(null)).hasMessageContaining("none of PEM, PKCS#12, JKS");
+                .hasMessageContaining("corrupt");
+        assertThatThrownBy(() -> text("hello").authorities(null)).hasMessageContaining("must be PEM, PKCS#12, JKS");
+        assertThatThrownBy(() -> text("").authorities(null)).hasMessageContaining("must be PEM, PKCS#12, JKS");
     }
 
     private static void assertTrouble(String certificate, String key, String password, String... words)
@@ -167,7 +168,7 @@ class CertificateFileTest {
             assertThatThrownBy(() -> half.identity(half, PASSWORD))
                     .as("%s bytes", length)
                     .isInstanceOf(IOException.class)
-                    .hasMessageStartingWith(name)
+                    .hasMessageContaining(name)
                     .hasMessageNotContaining("null");
         }
     }

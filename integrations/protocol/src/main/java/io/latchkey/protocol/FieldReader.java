@@ -64,7 +64,8 @@ public final class FieldReader {
     public List<String> readStrings() {
         int count = Math.max(0, readInt());
         if (count > remaining() / Integer.BYTES) {
-            throw new MalformedFrameException("a list of " + count + " in " + remaining() + " bytes");
+            throw new MalformedFrameException(
+                    "a list of " + count + " elements does not fit into the remaining " + remaining() + " bytes");
         }
         List<String> values = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
@@ -75,7 +76,7 @@ public final class FieldReader {
 
     private void need(int count) {
         if (count < 0 || count > remaining()) {
-            throw new MalformedFrameException("wants " + count + " bytes, " + remaining() + " are left");
+            throw new MalformedFrameException("expected " + count + " bytes, but only " + remaining() + " remain");
         }
     }
 }

@@ -33,7 +33,7 @@ public final class ZPath {
      * @throws IllegalArgumentException saying what is wrong
      */
     public static String require(String path) {
-        String problem = path.equals(ROOT) ? "it must name a node below /" : problem(path);
+        String problem = path.equals(ROOT) ? "it must be a znode under /" : problem(path);
         if (problem != null) {
             throw new IllegalArgumentException("path '" + path.replaceAll("\\p{Cntrl}", "?") + "': " + problem);
         }
@@ -48,7 +48,7 @@ public final class ZPath {
     public static void requireBelow(String root, String name) {
         if (name.startsWith(ROOT)) {
             throw new IllegalArgumentException(
-                    "'" + name + "' must not begin with /: it is a name below " + root + ", not a path");
+                    "'" + name + "' must not start with /, because it is a name relative to " + root);
         }
         require(root + ROOT + name);
     }
@@ -60,10 +60,10 @@ public final class ZPath {
 
     private static @Nullable String problem(String path, int lengthMax) {
         if (path.isEmpty() || path.charAt(0) != '/') {
-            return "a path starts with /";
+            return "a path must start with /";
         }
         if (path.length() > lengthMax) {
-            return "a path has at most " + lengthMax + " characters";
+            return "a path must not exceed " + lengthMax + " characters";
         }
         return path.length() == 1 ? null : partsProblem(path, 1);
     }
@@ -71,9 +71,9 @@ public final class ZPath {
     /** Why {@code name} can't be the last part of a path; null if it can. */
     public static @Nullable String nameProblem(String name) {
         return name.isEmpty() || name.indexOf('/') >= 0
-                ? "a name has characters, but no /"
+                ? "a name must not be empty or contain /"
                 : name.length() >= STORED_LENGTH_MAX
-                        ? "a name has at most " + (STORED_LENGTH_MAX - 1) + " characters"
+                        ? "a name must not exceed " + (STORED_LENGTH_MAX - 1) + " characters"
                         : partsProblem(name, 0);
     }
 
@@ -90,10 +90,10 @@ public final class ZPath {
                 continue;
             }
             if (i == start) {
-                return "a path has no double slash (//), and no slash at its end";
+                return "a path must not contain // or end with /";
             }
             if (isDots(path, start, i)) {
-                return "a path has no part that is . or ..";
+                return "a path must not contain a . or .. segment";
             }
             start = i + 1;
         }

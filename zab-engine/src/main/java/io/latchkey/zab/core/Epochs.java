@@ -39,7 +39,7 @@ final class Epochs {
      * has the label that says so.
      */
     void joinNewEnsemble() {
-        Check.that(accepted == 0 && writtenDisk != 0, "a server that joins a new ensemble has promised nothing");
+        Check.that(accepted == 0 && writtenDisk != 0, "a server that joins a new cluster has no accepted epoch");
         writtenDisk = 0;
         ticket = out.storeEpochs(accepted, current, writtenDisk);
         newEnsembleTicket = ticket;
@@ -68,7 +68,7 @@ final class Epochs {
      * durable.
      */
     long promise(long epoch) {
-        Check.that(epoch > accepted, "an epoch is promised once");
+        Check.that(epoch > accepted, "an epoch is accepted only once");
         accepted = epoch;
         ticket = out.storeEpochs(accepted, current, writtenDisk);
         return ticket;
@@ -79,7 +79,7 @@ final class Epochs {
      * before.
      */
     long enter(long epoch) {
-        Check.that(epoch == accepted, "the epoch entered is the one promised last");
+        Check.that(epoch == accepted, "the epoch being entered is the last accepted epoch");
         current = epoch;
         ticket = out.storeEpochs(accepted, current, writtenDisk);
         return ticket;

@@ -154,14 +154,14 @@ final class Follower extends State {
 
     @Override
     public void onAckEpoch(int from, AckEpoch m) {
-        ignore(m, "meant for a role that I have left");
+        ignore(m, "addressed to a previous role");
     }
 
     /** This server's own, which now may leave. */
     @Override
     public void onAck(int from, Ack m) {
         if (from != zab.config.self()) {
-            ignore(m, "meant for a role that I have left");
+            ignore(m, "addressed to a previous role");
             return;
         }
         durable = m.zxid();
@@ -190,7 +190,7 @@ final class Follower extends State {
             quietTicks = 0;
             return true;
         }
-        ignore(m, "of a bond that I have left");
+        ignore(m, "from a previous follower session");
         return false;
     }
 
@@ -205,7 +205,7 @@ final class Follower extends State {
         if (!isOfThisBond(from, m.bond(), m)) {
             return;
         }
-        Check.that(phase == Phase.DISCOVERY, "LEADERINFO comes once in a bond");
+        Check.that(phase == Phase.DISCOVERY, "LEADERINFO arrives once per follower session");
         if (m.newEpoch() < zab.epochs.accepted()) {
             zab.look();
             return;
@@ -229,7 +229,7 @@ final class Follower extends State {
         if (!isOfThisBond(from, m.bond(), m)) {
             return;
         }
-        Check.that(phase == Phase.SYNCHRONIZATION && !synced, "TRUNC begins the synchronization");
+        Check.that(phase == Phase.SYNCHRONIZATION && !synced, "TRUNC is the first synchronization message");
         if (m.keepTo() != zab.history.last()) {
             zab.history.truncateAfter(m.keepTo());
             zab.out.truncate(m.keepTo());
@@ -241,7 +241,7 @@ final class Follower extends State {
         if (!isOfThisBond(from, m.bond(), m)) {
             return;
         }
-        Check.that(phase == Phase.SYNCHRONIZATION && !synced, "SNAP begins the synchronization");
+        Check.that(phase == Phase.SYNCHRONIZATION && !synced, "SNAP is the first synchronization message");
         zab.history.reset(m.zxid(), m.config());
         zab.out.install(m.zxid(), m.image());
         zab.out.restore(m.zxid(), m.image());
@@ -252,7 +252,7 @@ final class Follower extends State {
         if (!isOfThisBond(from, m.bond(), m)) {
             return;
         }
-        Check.that(phase == Phase.SYNCHRONIZATION && !synced, "NEWLEADER ends the synchronization");
+        Check.that(phase == Phase.SYNCHRONIZATION && !synced, "NEWLEADER is the last synchronization message");
         synced = true;
         long ticket = zab.epochs.enter(m.epoch()); // a later ticket than that of the history synchronized
         long all = Math.max(zab.history.last(), Zxid.of(m.epoch(), 0));
@@ -276,10 +276,10 @@ final class Follower extends State {
         if (!isOfThisBond(from, m.bond(), m)) {
             return;
         }
-        Check.that(phase != Phase.DISCOVERY, "proposals follow the promise");
+        Check.that(phase != Phase.DISCOVERY, "proposals arrive only after the epoch is accepted");
         Proposal p = m.proposal();
         if (p.zxid() <= zab.history.last()) {
-            ignore(m, "a duplicate");
+            ignore(m, "duplicate proposal");
             return;
         }
         zab.history.append(p);
@@ -303,7 +303,7 @@ final class Follower extends State {
         if (!isOfThisBond(from, m.bond(), m)) {
             return;
         }
-        Check.that(phase == Phase.BROADCAST, "what a quorum has is told after UPTODATE");
+        Check.that(phase == Phase.BROADCAST, "quorum acknowledgments are announced only after UPTODATE");
         durableAtLeader = m.zxid();
         commitWhatQuorumHas();
     }
@@ -314,7 +314,7 @@ final class Follower extends State {
     }
 
     private void commitTo(long zxid) {
-        Check.that(zxid <= zab.history.last(), "what is committed was proposed here before");
+        Check.that(zxid <= zab.history.last(), "a committed proposal is in the local history");
         zab.history.commitTo(zxid, zab.out::deliver);
     }
 
@@ -322,7 +322,7 @@ final class Follower extends State {
     public void onPing(int from, Ping m) {
         if (phase == Phase.DISCOVERY) {
             // Both servers number their bonds, so this may be the number of a bond in which the other one followed.
-            ignore(m, "an answer to a question of mine, from when I led: no leader pings before LEADERINFO");
+            ignore(m, "a ping response from a previous term as leader");
         } else if (isOfThisBond(from, m.bond(), m)) {
             zab.out.send(leader, m);
         }

@@ -94,7 +94,7 @@ public final class History {
 
     /** The proposals after {@code zxid}, which is not below the floor, up to {@code end}. To be read at once. */
     public Stream<Proposal> between(long zxid, long end) {
-        Check.that(zxid >= floor, "only what follows the floor is here");
+        Check.that(zxid >= floor, "only proposals above the floor are retained");
         Stream<Proposal> old =
                 IntStream.range(committed.upTo(zxid), committed.upTo(end)).mapToObj(committed::get);
         int from = openUpTo(zxid);
@@ -104,13 +104,13 @@ public final class History {
     void truncateAfter(long keepTo) {
         Check.that(keepTo >= committed(), "a committed proposal is never truncated");
         open.subList(openUpTo(keepTo), open.size()).clear();
-        Check.that(last() == keepTo, "TRUNC names a zxid of this history");
+        Check.that(last() == keepTo, "TRUNC refers to a zxid in this history");
         configs.truncateAfter(keepTo);
     }
 
     /** The history is now the one that led to a snapshot at {@code zxid}, with that configuration. */
     void reset(long zxid, @Nullable QuorumConfig config) {
-        Check.that(zxid >= committed(), "a snapshot never goes back in time");
+        Check.that(zxid >= committed(), "a snapshot is never older than the previous one");
         committed.clear();
         open.clear();
         configs.reset(config);

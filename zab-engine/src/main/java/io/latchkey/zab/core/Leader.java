@@ -67,7 +67,7 @@ final class Leader extends NotFollowing {
 
     @Override
     void enter() {
-        Check.that(!zab.diskHangs(), "a leader begins with a disk that can take its promise");
+        Check.that(!zab.diskHangs(), "a new leader can persist its accepted epoch");
         zab.broadcast(notification());
         onFollowerInfo(self, new FollowerInfo(Learner.OWN_BOND, zab.epochs.accepted(), zab.epochs.disk()));
     }
@@ -158,7 +158,7 @@ final class Leader extends NotFollowing {
     private @Nullable Learner learnerInBond(int from, long bond, Message m) {
         Learner l = learners.of(from);
         if (!l.isBonded(bond)) {
-            ignore(m, "of a bond that is no more");
+            ignore(m, "from an expired follower session");
             return null;
         }
         l.heard();
@@ -175,7 +175,7 @@ final class Leader extends NotFollowing {
             return; // it asked again before it had the answer
         }
         if (from != self && !zab.isNewBond(from, m.bond())) {
-            ignore(m, "it asked when I led before: what it answered then must not count now");
+            ignore(m, "sent during a previous term as leader");
             return;
         }
         tracker.forget(from);
@@ -235,7 +235,7 @@ final class Leader extends NotFollowing {
         if (l == null) {
             return;
         }
-        Check.that(!l.hasAckedEpoch(), "ACKEPOCH comes once in a bond");
+        Check.that(!l.hasAckedEpoch(), "ACKEPOCH arrives once per follower session");
         l.ackEpoch(m);
         if (phase != Phase.DISCOVERY) {
             synchronize(l, m);
@@ -346,8 +346,8 @@ final class Leader extends NotFollowing {
         if (l == null) {
             return;
         }
-        Check.that(m.zxid() >= Zxid.of(epoch, 0), "acks begin with that of NEWLEADER");
-        Check.that(m.zxid() <= historyEnd(), "an ack names a proposal of this history");
+        Check.that(m.zxid() >= Zxid.of(epoch, 0), "the first ACK acknowledges NEWLEADER");
+        Check.that(m.zxid() <= historyEnd(), "an ACK refers to a proposal in this history");
         if (from == self) {
             overtakenTicks = 0;
         }
@@ -503,7 +503,7 @@ final class Leader extends NotFollowing {
 
     @Override
     public void onAbdicate(int from, Abdicate m) {
-        ignore(m, "I follow nobody");
+        ignore(m, "this server is not a follower");
     }
 
     /**

@@ -254,26 +254,26 @@ final class Looking extends NotFollowing {
 
     @Override
     public void onFollowerInfo(int from, FollowerInfo m) {
-        ignore(m, "perhaps I am about to lead: it will ask again");
+        ignore(m, "an election is in progress; the sender will retry");
     }
 
     @Override
     public void onAckEpoch(int from, AckEpoch m) {
-        ignore(m, "meant for a role that I have left");
+        ignore(m, "addressed to a previous role");
     }
 
     @Override
     public void onAck(int from, Ack m) {
-        ignore(m, "meant for a role that I have left");
+        ignore(m, "addressed to a previous role");
     }
 
     @Override
     public void onAbdicate(int from, Abdicate m) {
-        ignore(m, "I look already");
+        ignore(m, "an election is already in progress");
     }
 
     @Override
     public void onPing(int from, Ping m) {
-        ignore(m, "of a bond that I have left");
+        ignore(m, "from a previous follower session");
     }
 }

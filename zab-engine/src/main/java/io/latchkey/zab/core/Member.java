@@ -22,11 +22,11 @@ public record Member(int id, Kind kind, int weight, long disk, String address) {
 
     public Member {
         if (id < 1 || id > ID_MAX) {
-            throw new IllegalArgumentException("server id " + id + " is not within 1 to " + ID_MAX);
+            throw new IllegalArgumentException("server ID must be between 1 and " + ID_MAX + ", but is " + id);
         }
         if (weight < 0 || weight > WEIGHT_MAX) {
             throw new IllegalArgumentException(
-                    "weight " + weight + " of server " + id + " is not within 0 to " + WEIGHT_MAX);
+                    "the weight of server " + id + " must be between 0 and " + WEIGHT_MAX + ", but is " + weight);
         }
     }
 

@@ -14,7 +14,7 @@ import io.latchkey.zab.core.Message.UpToDate;
  * left.
  */
 abstract class NotFollowing extends State {
-    private static final String WHY = "of a bond that I have left";
+    private static final String WHY = "from a previous follower session";
 
     NotFollowing(Zab zab) {
         super(zab);

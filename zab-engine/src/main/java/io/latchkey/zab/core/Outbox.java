@@ -89,13 +89,13 @@ public final class Outbox {
     }
 
     void sendAfter(long ticket, int to, Message message) {
-        Check.that(ticket <= lastTicket, "a message waits for a write that was asked for");
+        Check.that(ticket <= lastTicket, "a deferred message waits for a requested write");
         if (ticket <= durableTicket) {
             send(to, message);
             return;
         }
         Gated newest = gated.peekLast();
-        Check.that(newest == null || newest.ticket <= ticket, "what waits for the disk leaves in ticket order");
+        Check.that(newest == null || newest.ticket <= ticket, "deferred messages are sent in ticket order");
         gated.add(new Gated(ticket, to, message));
     }
 

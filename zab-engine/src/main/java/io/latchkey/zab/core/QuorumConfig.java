@@ -54,18 +54,18 @@ public final class QuorumConfig {
         for (int i = 1; i < sorted.size(); i++) {
             int id = sorted.get(i).id();
             if (id == sorted.get(i - 1).id()) {
-                throw new IllegalArgumentException("server id " + id + " is given twice");
+                throw new IllegalArgumentException("duplicate server ID " + id);
             }
         }
         if (sorted.stream().noneMatch(m -> m.isVoter() && m.weight() > 0)) {
-            throw new IllegalArgumentException("an ensemble has at least one voter with a weight");
+            throw new IllegalArgumentException("a cluster must have at least one voter with a positive weight");
         }
         return sorted;
     }
 
     /** On the way from this configuration, which is not joint, to these members. */
     public QuorumConfig towards(List<Member> next) {
-        Check.that(!isJoint(), "one change of membership at a time");
+        Check.that(!isJoint(), "only one membership change is in progress");
         return joint(next, members);
     }
 
@@ -184,14 +184,17 @@ public final class QuorumConfig {
 
     @Override
     public String toString() {
-        return isJoint() ? text(outgoing) + " towards " + text(members) : text(members);
+        return isJoint() ? text(outgoing) + " changing to " + text(members) : text(members);
     }
 
     private static String text(List<Member> members) {
         StringJoiner text = new StringJoiner(", ");
         for (Member m : members) {
             String weight = m.isVoter() && m.weight() != 1 ? " (weight " + m.weight() + ")" : "";
-            text.add(m.id() + (m.isVoter() ? "" : " (observer)") + weight + (m.disk() == 0 ? "" : " on another disk"));
+            text.add(m.id()
+                    + (m.isVoter() ? "" : " (observer)")
+                    + weight
+                    + (m.disk() == 0 ? "" : " on a replaced disk"));
         }
         return "[" + text + "]";
     }

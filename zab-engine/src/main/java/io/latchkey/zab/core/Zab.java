@@ -82,7 +82,7 @@ public final class Zab {
             m.deliverTo(state, from);
             announceConfig();
         } else {
-            ignored(m, "the link it came by is gone, or it comes from nowhere");
+            ignored(m, "the link is closed or unknown");
         }
     }
 
@@ -370,7 +370,7 @@ public final class Zab {
     }
 
     void joinRound(long later) {
-        Check.that(later > round, "rounds of election rise");
+        Check.that(later > round, "election rounds increase");
         round = later;
     }
 

@@ -33,7 +33,7 @@ public record ZabConfig(
 
     public ZabConfig {
         if (self < 1 || self > Member.ID_MAX) {
-            throw new IllegalArgumentException("server id " + self + " is not within 1 to " + Member.ID_MAX);
+            throw new IllegalArgumentException("server ID must be between 1 and " + Member.ID_MAX + ", but is " + self);
         }
         atLeast(1, electionQuietTicks, "electionQuietTicks");
         atLeast(2, discoveryLimitTicks, "discoveryLimitTicks");
@@ -45,7 +45,7 @@ public record ZabConfig(
             throw new IllegalArgumentException("epochStart is " + epochStart + ", but must be 0 or " + Zxid.LATE_START);
         }
         if (epochTxnsMax < 1 || epochTxnsMax > Zxid.COUNTER_MAX - epochStart) {
-            throw new IllegalArgumentException("epochTxnsMax is " + epochTxnsMax + ", but must be within 1 and "
+            throw new IllegalArgumentException("epochTxnsMax is " + epochTxnsMax + ", but must be between 1 and "
                     + (Zxid.COUNTER_MAX - epochStart));
         }
     }

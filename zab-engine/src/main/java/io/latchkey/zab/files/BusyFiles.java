@@ -60,7 +60,8 @@ public final class BusyFiles {
         FileSystemException told = new FileSystemException(
                 path.toString(),
                 last.getOtherFile(),
-                reason + "; end the program that has it open, or keep scanners and backups out of this folder");
+                reason
+                        + "; close the program that has it open, or exclude this directory from virus scanners and backups");
         told.initCause(last);
         return told;
     }

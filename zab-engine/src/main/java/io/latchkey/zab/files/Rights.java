@@ -38,7 +38,7 @@ public final class Rights {
         String name = ProcessHandle.current()
                 .info()
                 .user()
-                .orElseThrow(() -> new IOException("the system does not say whose process this is"));
+                .orElseThrow(() -> new IOException("cannot determine the owner of this process"));
         UserPrincipal user =
                 file.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName(name);
         return List.of(AclEntry.newBuilder()

@@ -32,15 +32,15 @@ public final class ChunkReader {
     public ChunkReader(InputStream in) throws IOException {
         this.in = in;
         if (!Arrays.equals(exactly(ChunkWriter.MAGIC.length), ChunkWriter.MAGIC)) {
-            throw new FormatException("does not start as a tree does");
+            throw new FormatException("invalid tree header");
         }
         version = exactly(1)[0];
         if (version > ChunkWriter.VERSION) {
-            throw new FormatException("was written by a later version of Latchkey: its format is " + version
-                    + ", and this one reads up to " + ChunkWriter.VERSION);
+            throw new FormatException("was written by a later version of Latchkey: format " + version
+                    + ", but this version supports up to " + ChunkWriter.VERSION);
         }
         if (version < OLDEST_VERSION) {
-            throw new FormatException("format version " + version + " is none");
+            throw new FormatException("invalid format version " + version);
         }
     }
 
@@ -53,7 +53,7 @@ public final class ChunkReader {
     public byte @Nullable [] next() throws IOException {
         int stored = ByteBuffer.wrap(exactly(4)).getInt();
         if (stored < 0) {
-            throw new FormatException("chunk of " + stored + " bytes");
+            throw new FormatException("invalid chunk length " + stored);
         }
         if (version == 1) {
             return stored == 0 ? null : uncompressed(stored);
@@ -63,7 +63,7 @@ public final class ChunkReader {
         int expected = head.getInt();
         if (stored == 0) {
             if (plain != 0 || expected != 0) {
-                throw new FormatException("the end is not one");
+                throw new FormatException("invalid end marker");
             }
             return null;
         }
@@ -86,22 +86,22 @@ public final class ChunkReader {
     }
 
     private static FormatException wrongChecksum(int length) {
-        return new FormatException("checksum of a chunk of " + length + " bytes is wrong");
+        return new FormatException("checksum mismatch in a chunk of " + length + " bytes");
     }
 
     private byte[] decompressed(byte[] stored, int plain) {
         if (plain < stored.length || plain > PLAIN_BYTES_MAX || plain > (long) EXPANSION_MAX * stored.length) {
-            throw new FormatException("a chunk of " + plain + " bytes in " + stored.length);
+            throw new FormatException("implausible chunk: " + plain + " bytes compressed to " + stored.length);
         }
         byte[] bytes = new byte[plain];
         try {
             int length = lz4.decompress(stored, 0, stored.length, bytes, 0, plain);
             if (length != plain) {
-                throw new FormatException("a chunk has " + length + " bytes, not " + plain);
+                throw new FormatException("a chunk has " + length + " bytes, expected " + plain);
             }
             return bytes;
         } catch (LZ4Exception e) {
-            throw new FormatException("a chunk can't be decompressed: " + e.getMessage());
+            throw new FormatException("cannot decompress a chunk: " + e.getMessage());
         }
     }
 
@@ -117,7 +117,7 @@ public final class ChunkReader {
             got = bytes.length;
         }
         if (got < length) {
-            throw new EOFException("ends " + (length - got) + " bytes early");
+            throw new EOFException("truncated: " + (length - got) + " bytes are missing");
         }
         return bytes;
     }

@@ -31,7 +31,7 @@ final class Codes {
                 return kind;
             }
         }
-        throw in.bad("unknown kind of node " + number);
+        throw in.bad("unknown znode kind " + number);
     }
 
     static CreateMode mode(Input in) {

@@ -46,7 +46,7 @@ public final class Input {
     /** Nothing may follow. */
     public void end() {
         if (hasMore()) {
-            throw bad(bytes.length - at + " bytes too many");
+            throw bad(bytes.length - at + " trailing bytes");
         }
     }
 
@@ -56,7 +56,7 @@ public final class Input {
 
     public int u8() {
         if (at == bytes.length) {
-            throw bad("ends early");
+            throw bad("unexpected end of input");
         }
         return bytes[at++] & 0xff;
     }
@@ -64,7 +64,7 @@ public final class Input {
     public void version(int expected) {
         int version = u8();
         if (version != expected) {
-            throw bad("format version " + version + " is not " + expected);
+            throw bad("unsupported format version " + version + ", expected " + expected);
         }
     }
 
@@ -85,7 +85,7 @@ public final class Input {
                 return value;
             }
         }
-        throw bad("number too long");
+        throw bad("varint too long");
     }
 
     public long signed() {
@@ -96,7 +96,7 @@ public final class Input {
     public int signedInt() {
         long value = signed();
         if (value != (int) value) {
-            throw bad(value + " is no int");
+            throw bad(value + " is out of range for an int");
         }
         return (int) value;
     }
@@ -104,7 +104,7 @@ public final class Input {
     public boolean bool() {
         int value = u8();
         if (value > 1) {
-            throw bad(value + " is no boolean");
+            throw bad("invalid boolean " + value);
         }
         return value == 1;
     }
@@ -133,7 +133,7 @@ public final class Input {
     public byte[] bytes() {
         byte[] value = nullableBytes();
         if (value == null) {
-            throw bad("null where there must be bytes");
+            throw bad("unexpected null byte array");
         }
         return value;
     }
@@ -159,7 +159,7 @@ public final class Input {
             try {
                 StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes, at, length));
             } catch (CharacterCodingException e) {
-                throw bad("no UTF-8");
+                throw bad("invalid UTF-8");
             }
         }
         at += length;
@@ -188,7 +188,7 @@ public final class Input {
 
     private int length(long length) {
         if (length < 0 || length > bytes.length - at) {
-            throw bad("length " + length + " is more than what is left");
+            throw bad("length " + length + " exceeds the remaining input");
         }
         return (int) length;
     }

@@ -51,21 +51,22 @@ public final class QuorumFormat {
     public static QuorumConfig decode(byte[] bytes) {
         String[] lines = new String(bytes, StandardCharsets.UTF_8).split("\n", -1);
         if (!lines[0].equals(HEAD)) {
-            throw new FormatException("a configuration begins with \"" + HEAD + "\", not with \"" + lines[0] + '"');
+            throw new FormatException(
+                    "a configuration must start with \"" + HEAD + "\", but starts with \"" + lines[0] + '"');
         }
         List<Member> members = new ArrayList<>();
         List<Member> outgoing = new ArrayList<>();
         for (int i = 1; i < lines.length - 1 && i <= LINES_MAX; i++) {
             String[] words = lines[i].split(" ", WORDS);
             if (words.length != WORDS || !(words[0].equals(MEMBER) || words[0].equals(OUTGOING))) {
-                throw new FormatException("no server is described by \"" + lines[i] + '"');
+                throw new FormatException("invalid server line \"" + lines[i] + '"');
             }
             (words[0].equals(MEMBER) ? members : outgoing).add(member(words));
         }
         try {
             return outgoing.isEmpty() ? QuorumConfig.of(members) : QuorumConfig.joint(members, outgoing);
         } catch (IllegalArgumentException e) {
-            throw new FormatException("no sound configuration: " + e.getMessage());
+            throw new FormatException("invalid configuration: " + e.getMessage());
         }
     }
 
@@ -74,13 +75,12 @@ public final class QuorumFormat {
             Member.Kind kind = switch (words[2]) {
                 case "voter" -> Member.Kind.VOTER;
                 case "observer" -> Member.Kind.OBSERVER;
-                default -> throw new FormatException("no kind of member is called " + words[2]);
+                default -> throw new FormatException("unknown member kind " + words[2]);
             };
             return new Member(
                     Integer.parseInt(words[1]), kind, Integer.parseInt(words[4]), Long.parseLong(words[6]), words[8]);
         } catch (IllegalArgumentException e) {
-            throw new FormatException(
-                    "no member is described by \"" + String.join(" ", words) + "\": " + e.getMessage());
+            throw new FormatException("invalid member \"" + String.join(" ", words) + "\": " + e.getMessage());
         }
     }
 }

@@ -175,7 +175,7 @@ public final class SubmissionFormat {
             out.bool(r.onlyIfFree());
             out.bool(r.retried());
         } else {
-            throw new IllegalArgumentException("no format for " + request.getClass());
+            throw new IllegalArgumentException("cannot encode " + request.getClass());
         }
     }
 
@@ -226,7 +226,7 @@ public final class SubmissionFormat {
 
     private static List<Request> ops(Input in, int levels) {
         if (levels == 0) {
-            throw in.bad("a multi within a multi");
+            throw in.bad("nested multi request");
         }
         int count = in.count();
         List<Request> ops = new ArrayList<>(Math.min(count, 64));

@@ -61,7 +61,7 @@ public final class TreeAssembly {
         long id = in.fixed64();
         byte[] password = in.bytes();
         if (password.length != PASSWORD_BYTES) {
-            throw in.bad("password of " + password.length + " bytes");
+            throw in.bad("invalid session password length " + password.length);
         }
         return new Session(id, password, in.signedInt(), in.signed());
     }
@@ -69,7 +69,7 @@ public final class TreeAssembly {
     /** @throws FormatException if something is missing, or the digest is not the one of the tree that was written */
     public DataTree finish() {
         if (loader == null) {
-            throw new FormatException("a tree without a head");
+            throw new FormatException("the tree has no header");
         }
         try {
             return loader.finish(digest);
@@ -79,7 +79,7 @@ public final class TreeAssembly {
     }
 
     private static FormatException noTree(IllegalArgumentException e) {
-        return new FormatException("not a tree: " + e.getMessage());
+        return new FormatException("invalid tree: " + e.getMessage());
     }
 
     /** @param like reads what has been read once before; keeps no chunk */
@@ -167,7 +167,7 @@ public final class TreeAssembly {
             aversion = in.signedInt();
             long children = in.varint();
             if (children < 0 || children > Integer.MAX_VALUE) {
-                throw in.bad(children + " children");
+                throw in.bad("invalid child count " + children);
             }
             childCount = (int) children;
         }
@@ -178,7 +178,7 @@ public final class TreeAssembly {
             if (bringsAcl) {
                 acls.add(in.acl());
             } else if (number < 0 || number > acls.size()) {
-                throw in.bad("ACL " + number + " was not written");
+                throw in.bad("reference to undefined ACL " + number);
             }
             acl = acls.get((int) number);
         }

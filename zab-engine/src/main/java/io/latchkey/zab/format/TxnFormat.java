@@ -180,7 +180,7 @@ public final class TxnFormat {
             out.bool(t.expired());
             writeIndexes(out, t.delayed());
         } else {
-            throw new IllegalArgumentException("no format for " + txn.getClass());
+            throw new IllegalArgumentException("cannot encode " + txn.getClass());
         }
     }
 

@@ -108,8 +108,8 @@ public record EngineConfig(
 
         public SnapshotRates {
             if (writeBytesPerSecond < MIB || sendBytesPerSecond < MIB) {
-                throw new IllegalArgumentException("rates of snapshots are at least " + MIB + " bytes a second, not "
-                        + writeBytesPerSecond + " and " + sendBytesPerSecond);
+                throw new IllegalArgumentException("snapshot rates must be at least " + MIB
+                        + " bytes per second, but are " + writeBytesPerSecond + " and " + sendBytesPerSecond);
             }
         }
     }

@@ -105,8 +105,8 @@ final class ChronicleJournal implements Journal {
         checkUsable();
         int bytes = JournalCodec.bytes(record);
         if (bytes > JournalCodec.HEAD_BYTES + recordBytesMax) {
-            throw new IOException("a transaction of " + (bytes - JournalCodec.HEAD_BYTES) + " bytes was given to the"
-                    + " journal; it takes " + recordBytesMax);
+            throw new IOException("a transaction of " + (bytes - JournalCodec.HEAD_BYTES)
+                    + " bytes exceeds the journal's record limit of " + recordBytesMax + " bytes");
         }
         try {
             if (!writer.hasRoomFor(bytes)) {
@@ -270,7 +270,8 @@ final class ChronicleJournal implements Journal {
             throw new IOException("the journal in " + files.directory + " is closed");
         }
         if (failure != null) {
-            throw new IOException("the journal in " + files.directory + " failed before", failure);
+            throw new IOException(
+                    "the journal in " + files.directory + " is unusable after an earlier failure", failure);
         }
     }
 
@@ -278,9 +279,9 @@ final class ChronicleJournal implements Journal {
         failure = e instanceof DiskFull
                 ? e
                 : new IOException(
-                        "the journal in " + files.directory + " cannot be written: " + e.getMessage()
-                                + ". The server stops, for a second try could succeed without the data of the first."
-                                + " Check the disk and the system's log, then start the server again",
+                        "cannot write the journal in " + files.directory + ": " + e.getMessage()
+                                + ". The server stops, because a retry could succeed without the data of the failed write. Check the"
+                                + " disk and the system log, then restart the server",
                         e);
         return failure;
     }

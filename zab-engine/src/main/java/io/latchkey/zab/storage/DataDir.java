@@ -56,8 +56,7 @@ final class DataDir implements AutoCloseable {
             Files.writeString(file, self());
         } catch (IOException e) {
             throw new IOException(
-                    "cannot write " + file + " (" + e.getMessage() + "); free space there and start the server again",
-                    e);
+                    "cannot write " + file + " (" + e.getMessage() + "); free disk space and restart the server", e);
         }
     }
 
@@ -89,7 +88,7 @@ final class DataDir implements AutoCloseable {
         String owner = owner(path);
         return new IOException("the data directory " + path.toAbsolutePath() + " is in use by process "
                 + (owner.isEmpty() ? "(unknown)" : owner.split(" ", 2)[0])
-                + "; stop that server, or give this one a directory of its own");
+                + "; stop that server or use a different directory");
     }
 
     /** The id of the process that uses the directory now. Takes and changes nothing. */

@@ -41,8 +41,9 @@ public final class DataFiles {
         Path journal = existing(logDir.resolve(DiskStorage.JOURNAL));
         Path snapshots = existing(dataDir.resolve(DiskStorage.SNAPSHOTS));
         if (journal == null && snapshots == null) {
-            throw new NoSuchFileException(dataDir + " holds neither journal nor snapshots; give the data directory of a"
-                    + " server (data.dir), or a " + SetAside.PREFIX + "<n> in one");
+            throw new NoSuchFileException(
+                    dataDir + " contains no journal or snapshots; specify a server's data directory (data.dir) or a "
+                            + SetAside.PREFIX + "<n> directory inside it");
         }
         return new DataFiles(journal, snapshots, DataDir.user(dataDir).orElse(null));
     }
@@ -60,7 +61,7 @@ public final class DataFiles {
     public JournalReport journal(RecordVisitor visitor) throws IOException {
         if (journal == null) {
             return new JournalReport(
-                    List.of(), JournalRecord.Epochs.NONE, Zxid.NONE, List.of(), "there is no journal directory");
+                    List.of(), JournalRecord.Epochs.NONE, Zxid.NONE, List.of(), "the journal directory is missing");
         }
         return JournalReader.read(journal, visitor);
     }
@@ -147,7 +148,7 @@ public final class DataFiles {
                         heads.put(entry.getKey(), JournalCodec.head(first));
                     }
                 } catch (Corruption | LaterFormat e) {
-                    LOG.debug("met again when the segment is read", e);
+                    LOG.debug("this error is reported when the segment is read", e);
                 }
             }
         }
@@ -196,7 +197,7 @@ public final class DataFiles {
             if (number == paths.lastKey()) {
                 scan.checkEnd();
             } else if (scan.records() < counted && counted < Integer.MAX_VALUE) {
-                throw scan.damage("the next segment says that this one has " + counted + " records");
+                throw scan.damage("the next segment's header counts " + counted + " records in this one");
             }
         }
 

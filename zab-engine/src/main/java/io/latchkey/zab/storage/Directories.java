@@ -31,7 +31,7 @@ final class Directories {
         try {
             createMissing(absolute);
         } catch (FileAlreadyExistsException e) {
-            throw new IOException(e.getFile() + " is a file, not a directory: configure another data directory", e);
+            throw new IOException(e.getFile() + " is a file, not a directory; configure another data directory", e);
         } catch (IOException e) {
             throw new IOException(
                     "cannot create the data directory " + absolute + " (" + reason(e)
@@ -85,7 +85,7 @@ final class Directories {
     }
 
     private static Path parent(Path path) {
-        return Objects.requireNonNull(path.getParent(), "a file of a data directory is in a directory");
+        return Objects.requireNonNull(path.getParent(), "a data file has a parent directory");
     }
 
     /** What is directly in it, in the order of names. */
@@ -103,6 +103,6 @@ final class Directories {
             return "permission denied";
         }
         // Java names only the directory where the file system is one that takes none, like /proc
-        return e instanceof NoSuchFileException ? "none can be made there" : String.valueOf(e.getMessage());
+        return e instanceof NoSuchFileException ? "the file system does not allow it" : String.valueOf(e.getMessage());
     }
 }

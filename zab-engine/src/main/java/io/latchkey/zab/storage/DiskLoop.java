@@ -20,7 +20,7 @@ public interface DiskLoop {
 
         @Override
         public File open(Path path) throws IOException {
-            throw new IOException("no event loop can write to " + path);
+            throw new IOException("asynchronous writes to " + path + " are not available");
         }
     };
 

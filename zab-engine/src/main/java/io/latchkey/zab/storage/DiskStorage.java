@@ -23,9 +23,10 @@ public final class DiskStorage implements Storage {
     static final String JOURNAL = "journal";
 
     /** The end of a message about damage that a server cannot repair by itself. */
-    private static final String WHAT_TO_DO = "Nothing was changed. If the other servers of the ensemble are up, move"
-            + " this server's data directory away and start it empty: it copies everything from the leader. Otherwise"
-            + " restore the directory from a backup";
+    private static final String WHAT_TO_DO =
+            "Nothing was changed. If the other servers of the cluster are running, move this server's data"
+                    + " directory aside and start it empty; it then copies all data from the leader. Otherwise restore the"
+                    + " directory from a backup";
 
     private final DiskConfig config;
     private final List<DataDir> held;
@@ -41,7 +42,7 @@ public final class DiskStorage implements Storage {
         this.aside = new SetAside(config.dataDir(), config.logDir());
         Path unfinished = aside.finish();
         if (unfinished != null) {
-            LOG.warn("the server stopped last time while it set damaged files aside; they are now in {}", unfinished);
+            LOG.warn("finished an interrupted quarantine of corrupt files; they are now in {}", unfinished);
         }
         this.snapshots = openSnapshots();
         this.segments = openSegments();
@@ -102,7 +103,7 @@ public final class DiskStorage implements Storage {
     @Override
     public DurableState recover() throws IOException {
         if (journal != null) {
-            throw new IllegalStateException("recovered already");
+            throw new IllegalStateException("already recovered");
         }
         try {
             return recoverSound();
@@ -147,7 +148,9 @@ public final class DiskStorage implements Storage {
         if (!needed.isEmpty()) {
             throw new MissingProposals(damage, needed, plan.left());
         }
-        LOG.warn("{}. Nothing of it is needed: the segment is written anew. Check the disk", damage.what());
+        LOG.warn(
+                "{}. The affected records are not needed, and the segment is being rewritten. Check the disk",
+                damage.what());
         repair(List.of());
         return recoverSound();
     }
@@ -156,7 +159,7 @@ public final class DiskStorage implements Storage {
     public void repair(List<Proposal> found) throws IOException {
         JournalRepair plan = repair;
         if (plan == null) {
-            throw new IllegalStateException("nothing is missing");
+            throw new IllegalStateException("no repair is needed");
         }
         repair = null;
         plan.repair(found, new SegmentRepair(segments));
@@ -172,12 +175,12 @@ public final class DiskStorage implements Storage {
     private void checkJournalIsThere(JournalRecovery recovery) throws IOException {
         for (long snapshot : snapshots.list()) {
             if (Zxid.epoch(snapshot) > recovery.fold().epochs().acceptedEpoch()) {
-                throw new Corruption("the journal in " + segments.directory + " has lost its end, or all of it: it "
+                throw new Corruption("the journal in " + segments.directory + " is truncated or lost: it "
                         + (recovery.segments.isEmpty()
                                 ? "is empty"
-                                : "knows no epoch above "
+                                : "has no epoch above "
                                         + recovery.fold().epochs().acceptedEpoch())
-                        + ", and there is a snapshot at " + Zxid.toString(snapshot));
+                        + ", but a snapshot exists at " + Zxid.toString(snapshot));
             }
         }
     }
@@ -193,9 +196,8 @@ public final class DiskStorage implements Storage {
         snapshots = openSnapshots();
         segments = openSegments();
         LOG.warn(
-                "{}. All data of this server is set aside in {} and used no more: it starts as with an empty disk, and"
-                        + " has no vote until the leader has brought it up to date. Check the disk; the directory is"
-                        + " yours to delete",
+                "{}. All data of this server was quarantined in {}. The server starts empty and does not vote until"
+                        + " it has caught up with the leader. Check the disk, then delete that directory",
                 why,
                 where);
     }
@@ -220,7 +222,7 @@ public final class DiskStorage implements Storage {
         }
         for (Map.Entry<Long, Corruption> entry : damaged.entrySet()) {
             LOG.warn(
-                    "{}; the journal reaches back to {}, so nothing is lost; the file is kept as {}",
+                    "{}; no data is lost because the journal reaches back to {}; the file was retained as {}",
                     entry.getValue().getMessage(),
                     Zxid.toString(newest),
                     snapshots.setAside(entry.getKey()));
@@ -233,7 +235,7 @@ public final class DiskStorage implements Storage {
         for (Corruption damage : damaged) {
             what.append("; ").append(damage.getMessage());
         }
-        return new Corruption("no snapshot fits the journal in " + segments.directory + ", which starts after "
+        return new Corruption("no snapshot matches the journal in " + segments.directory + ", which starts after "
                 + Zxid.toString(fold.floor()) + " and ends at " + Zxid.toString(fold.last()) + what);
     }
 
@@ -259,7 +261,7 @@ public final class DiskStorage implements Storage {
     @Override
     public Journal journal() {
         if (journal == null) {
-            throw new IllegalStateException("recover first");
+            throw new IllegalStateException("recover() must be called first");
         }
         return journal;
     }

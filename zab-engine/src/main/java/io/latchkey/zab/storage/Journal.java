@@ -36,7 +36,7 @@ public interface Journal extends AutoCloseable {
      *     may be called
      */
     default void force(Consumer<@Nullable IOException> ended) throws IOException {
-        throw new UnsupportedOperationException("this journal takes nothing at once");
+        throw new UnsupportedOperationException("this journal does not support synchronous writes");
     }
 
     /**

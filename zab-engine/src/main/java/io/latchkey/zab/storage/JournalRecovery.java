@@ -132,8 +132,8 @@ final class JournalRecovery {
     }
 
     private Corruption missing(int number, Path proof) {
-        return new Corruption("the journal is damaged: segment " + number + " is missing in " + files.directory
-                + ", for " + proof.getFileName() + " is there");
+        return new Corruption("the journal is corrupt: segment " + number + " is missing from " + files.directory
+                + ", although " + proof.getFileName() + " exists");
     }
 
     /** The heads of all segments; the last may have been cut short in its first write, and then does not count. */
@@ -165,7 +165,7 @@ final class JournalRecovery {
         while (scan.records() < counted) {
             ByteBuffer record = scan.next();
             if (record == null) {
-                String proof = "the next segment says that this one has " + counted + " records";
+                String proof = "the next segment's header counts " + counted + " records in this one";
                 record = nextAfterGap(scan, scan.damage(proof), counted);
             }
             if (record != null) {
@@ -175,7 +175,7 @@ final class JournalRecovery {
         losses.checkHead(next, fold);
         if (fold.last() != next.base() || !fold.epochs().equals(next.epochs())) {
             throw scan.contradiction("the next segment starts after " + Zxid.toString(next.base())
-                    + ", this one leads to " + Zxid.toString(fold.last()));
+                    + ", but this one ends at " + Zxid.toString(fold.last()));
         }
     }
 

@@ -12,10 +12,10 @@ final class LaterFormat extends IOException {
      * @param readable the last format that this program knows
      */
     LaterFormat(String what, int found, int readable) {
-        this(what, "its format is " + found + ", and this one reads up to " + readable);
+        this(what, "format " + found + ", but this version supports up to " + readable);
     }
 
     LaterFormat(String what, String why) {
-        super(what + " was written by a later version of Latchkey: " + why + "; start the later version again");
+        super(what + " was written by a later version of Latchkey: " + why + "; start that version instead");
     }
 }

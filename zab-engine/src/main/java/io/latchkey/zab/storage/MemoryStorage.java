@@ -70,7 +70,7 @@ public final class MemoryStorage implements Storage {
     /** Never called: this memory loses nothing. */
     @Override
     public void repair(List<Proposal> found) {
-        throw new IllegalStateException("nothing is missing");
+        throw new IllegalStateException("no repair is needed");
     }
 
     /** Nothing is kept. */
@@ -96,7 +96,7 @@ public final class MemoryStorage implements Storage {
         lock.lock();
         try {
             if (journal == null) {
-                throw new IllegalStateException("recover first");
+                throw new IllegalStateException("recover() must be called first");
             }
             return journal;
         } finally {
@@ -280,7 +280,7 @@ public final class MemoryStorage implements Storage {
                 JournalRecord record = unforced.remove();
                 String whyRefused = forced.whyRefused(record);
                 if (whyRefused != null) {
-                    throw new Corruption("the journal in memory was given a record that cannot follow: " + whyRefused);
+                    throw new Corruption("the in-memory journal received an out-of-order record: " + whyRefused);
                 }
                 forced.apply(record);
             }
@@ -288,7 +288,7 @@ public final class MemoryStorage implements Storage {
 
         private void checkOpen() throws IOException {
             if (closed) {
-                throw new IOException("the journal in memory is closed");
+                throw new IOException("the in-memory journal is closed");
             }
         }
     }

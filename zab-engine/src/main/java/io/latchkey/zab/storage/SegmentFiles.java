@@ -74,8 +74,8 @@ final class SegmentFiles {
         for (var active : numbered(ACTIVE).entrySet()) {
             Path twin = segments.put(active.getKey(), active.getValue());
             if (twin != null) {
-                throw new Corruption("the journal has one segment twice, as " + twin + " and as " + active.getValue()
-                        + "; one is a copy from elsewhere: move that away");
+                throw new Corruption("the journal contains the same segment twice, as " + twin + " and "
+                        + active.getValue() + "; remove the one that was copied from elsewhere");
             }
         }
         return segments;

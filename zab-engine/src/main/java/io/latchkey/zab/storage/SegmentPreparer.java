@@ -64,11 +64,11 @@ final class SegmentPreparer implements AutoCloseable {
             }
         } catch (IOException e) {
             if (!isFull()) {
-                throw new IOException("cannot prepare journal segment " + number + ": " + e.getMessage(), e);
+                throw new IOException("cannot preallocate journal segment " + number + ": " + e.getMessage(), e);
             }
             postponed = true;
             LOG.warn(
-                    "cannot prepare journal segment {} ({}); the server stops when the segment in use is full."
+                    "cannot preallocate journal segment {} ({}); the server will stop when the current segment is full."
                             + " Free space on the disk of {}",
                     number,
                     e.getMessage(),
@@ -106,11 +106,11 @@ final class SegmentPreparer implements AutoCloseable {
             boolean full = isFull();
             discard(e);
             if (!full) {
-                throw new IOException("cannot prepare journal segment " + number + ": " + e.getMessage(), e);
+                throw new IOException("cannot preallocate journal segment " + number + ": " + e.getMessage(), e);
             }
             throw new DiskFull(
-                    "cannot prepare journal segment " + number + " of " + fileBytes + " bytes in " + files.directory
-                            + " (" + e.getMessage() + "); free space there and start the server again",
+                    "cannot preallocate journal segment " + number + " of " + fileBytes + " bytes in " + files.directory
+                            + " (" + e.getMessage() + "); free disk space and restart the server",
                     e);
         }
     }

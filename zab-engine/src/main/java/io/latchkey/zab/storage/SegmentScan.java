@@ -237,19 +237,18 @@ final class SegmentScan implements AutoCloseable {
 
     /** The record behind the last one that {@link #next} gave is not there, and should be. */
     Corruption damage(String proof) {
-        return new Corruption("the journal is damaged: in " + path + " record " + records + ", at offset " + position
-                + ", is missing or its checksum is wrong, and " + proof);
+        return new Corruption("the journal is corrupt: in " + path + " record " + records + ", at offset " + position
+                + ", is missing or has a wrong checksum, and " + proof);
     }
 
     /** What {@link #next} gave last is whole and says something that this version does not know. */
     LaterFormat unknown() {
-        return new LaterFormat(
-                "record " + (records - 1) + " in " + path, "it is of a type that this one does not know");
+        return new LaterFormat("record " + (records - 1) + " in " + path, "unknown record type");
     }
 
     /** What {@link #next} gave last is whole, but cannot be. */
     Corruption contradiction(String what) {
-        return new Corruption("the journal contradicts itself: in " + path + " record " + (records - 1)
+        return new Corruption("the journal is inconsistent: in " + path + " record " + (records - 1)
                 + ", which ends at offset " + position + ": " + what);
     }
 
@@ -302,13 +301,13 @@ final class SegmentScan implements AutoCloseable {
                 }
             } catch (IOException e) {
                 throw new Corruption(
-                        path + " cannot be read behind offset " + (offset + window.position()) + ": " + e.getMessage(),
+                        "cannot read " + path + " after offset " + (offset + window.position()) + ": " + e.getMessage(),
                         e);
             }
             window.flip();
             windowStart = offset;
             if (window.limit() < bytes) {
-                throw new IOException("the file became shorter while it was read");
+                throw new IOException("the file was truncated while it was being read");
             }
         }
 

@@ -77,7 +77,7 @@ final class SegmentWriter implements AutoCloseable {
         long position = beginQueue(files, number, geometry, head);
         Path path = files.active(number);
         if (Files.size(path) != prepared) {
-            throw new IOException("journal segment " + path + " is not the one that was prepared");
+            throw new IOException("journal segment " + path + " changed after it was preallocated");
         }
         try (FileChannel channel = FileChannel.open(path, StandardOpenOption.WRITE)) {
             channel.force(true);
@@ -90,7 +90,7 @@ final class SegmentWriter implements AutoCloseable {
             return writer;
         } catch (IOException e) {
             writer.close();
-            throw new IOException("cannot begin journal segment " + path + ": " + e.getMessage(), e);
+            throw new IOException("cannot start journal segment " + path + ": " + e.getMessage(), e);
         }
     }
 
@@ -184,7 +184,7 @@ final class SegmentWriter implements AutoCloseable {
     }
 
     private IOException notForced(IOException e) {
-        return new IOException("cannot sync journal segment " + path + ": " + e.getMessage(), e);
+        return new IOException("cannot fsync journal segment " + path + ": " + e.getMessage(), e);
     }
 
     /** The durability point: everything written is on the disk when it returns. */
@@ -320,7 +320,7 @@ final class SegmentWriter implements AutoCloseable {
                     return open(path, position, ExtendedOpenOption.DIRECT);
                 }
             } catch (IOException | UnsupportedOperationException e) {
-                log.debug("{} can't be written past the page cache", path, e);
+                log.debug("direct I/O is not available for {}", path, e);
             }
             return open(path, position, StandardOpenOption.WRITE);
         }
@@ -396,7 +396,7 @@ final class SegmentWriter implements AutoCloseable {
                 try {
                     onLoop = loop.open(path);
                 } catch (IOException e) {
-                    log.warn("an event loop can't write to {}; the log thread writes all of it", path, e);
+                    log.warn("asynchronous writes to {} are not available; using the log thread", path, e);
                     path = null;
                 }
             }

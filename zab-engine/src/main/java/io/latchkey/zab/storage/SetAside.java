@@ -65,15 +65,15 @@ final class SetAside {
     Path move(String why) throws IOException {
         List<Integer> kept = numbers();
         if (kept.size() >= KEPT_MAX) {
-            throw new IOException(why + ". It is not set aside, for " + dataDir + " keeps " + KEPT_MAX
-                    + " sets of damaged data already: replace the disk, or move the directories " + PREFIX
-                    + "* elsewhere");
+            throw new IOException(why + ". The data was not quarantined, because " + dataDir + " already holds "
+                    + KEPT_MAX + " quarantine directories; replace the disk, or move the " + PREFIX
+                    + "* directories elsewhere");
         }
         int number = kept.isEmpty() ? 1 : kept.get(kept.size() - 1) + 1;
         decide(number, why);
         Path moved = finish();
         if (moved == null) {
-            throw new IOException("the decision to set " + dataDir + " aside vanished while it was carried out");
+            throw new IOException("the quarantine marker of " + dataDir + " disappeared during the move");
         }
         return moved;
     }
@@ -109,8 +109,8 @@ final class SetAside {
             return Integer.parseInt(first);
         } catch (NumberFormatException e) {
             throw new IOException(
-                    decision() + " does not say where to: its first line must be the number of a directory " + PREFIX
-                            + "<number>, and is \"" + first + "\"",
+                    "the first line of " + decision() + " must be the number of a " + PREFIX
+                            + "<number> directory, but is \"" + first + "\"",
                     e);
         }
     }

@@ -65,7 +65,7 @@ final class SnapshotFile {
         try (FileChannel file = FileChannel.open(path, StandardOpenOption.READ)) {
             ByteBuffer head = bytesAt(file, 0, HEAD_BYTES);
             if (head.remaining() < HEAD_BYTES || head.getInt(0) != MAGIC) {
-                throw damaged(path, "it does not start as a snapshot does");
+                throw damaged(path, "invalid header");
             }
             return head.getLong(8);
         }
@@ -88,11 +88,11 @@ final class SnapshotFile {
             T result = reader.readFrom(new BoundedInputStream(in, file.size() - HEAD_BYTES - TAIL_BYTES));
             in.transferTo(OutputStream.nullOutputStream());
             if ((int) crc.getValue() != crcWritten) {
-                throw damaged(path, "its checksum is wrong");
+                throw damaged(path, "checksum mismatch");
             }
             return result;
         } catch (NoSuchFileException e) {
-            throw new Corruption("there is no snapshot " + path, e);
+            throw new Corruption("snapshot " + path + " not found", e);
         }
     }
 
@@ -100,10 +100,10 @@ final class SnapshotFile {
     static void check(Path path, long zxid) throws IOException {
         try (FileChannel file = FileChannel.open(path, StandardOpenOption.READ)) {
             if (checkEnds(path, file, zxid) != crc(file, file.size() - CRC_BYTES)) {
-                throw damaged(path, "its checksum is wrong");
+                throw damaged(path, "checksum mismatch");
             }
         } catch (NoSuchFileException e) {
-            throw new Corruption("there is no snapshot " + path, e);
+            throw new Corruption("snapshot " + path + " not found", e);
         }
     }
 
@@ -124,11 +124,11 @@ final class SnapshotFile {
             throw new LaterFormat("the snapshot " + path, version, VERSION);
         }
         if (version < OLDEST_VERSION || !head.equals(head(version, zxid))) {
-            throw damaged(path, "it does not start as a snapshot at " + Zxid.toString(zxid) + " does");
+            throw damaged(path, "the header is not that of a snapshot at " + Zxid.toString(zxid));
         }
         ByteBuffer tail = bytesAt(file, size - TAIL_BYTES, TAIL_BYTES);
         if (tail.getLong() != size - HEAD_BYTES - TAIL_BYTES) {
-            throw damaged(path, "its length is not the one that was written");
+            throw damaged(path, "the length does not match the trailer");
         }
         return tail.getInt();
     }
@@ -145,7 +145,7 @@ final class SnapshotFile {
             buffer.clear().limit((int) Math.min(BUFFER_BYTES, bytes - at));
             int read = file.read(buffer, at);
             if (read < 0) {
-                throw new IOException("the file became shorter while it was read");
+                throw new IOException("the file was truncated while it was being read");
             }
             crc.update(buffer.flip());
             at += read;
@@ -178,7 +178,7 @@ final class SnapshotFile {
     }
 
     private static Corruption damaged(Path path, String how) {
-        return new Corruption("the snapshot " + path + " is damaged: " + how);
+        return new Corruption("the snapshot " + path + " is corrupt: " + how);
     }
 
     /**

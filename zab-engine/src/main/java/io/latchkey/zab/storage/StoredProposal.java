@@ -56,7 +56,7 @@ final class StoredProposal extends Proposal {
                 // short reads are legal
             }
         } catch (IOException e) {
-            throw new UncheckedIOException(this + " cannot be read from the journal: " + e.getMessage(), e);
+            throw new UncheckedIOException("cannot read " + this + " from the journal: " + e.getMessage(), e);
         }
         record.flip();
         if (JournalCodec.isWhole(record, segment.number())
@@ -64,8 +64,8 @@ final class StoredProposal extends Proposal {
                 && append.proposal().zxid() == zxid()) {
             return append.proposal().txn();
         }
-        throw new UncheckedIOException(new Corruption("the journal is damaged: segment " + segment.number() + " had "
-                + this + " at offset " + offset + " when the server started, and has it no more"));
+        throw new UncheckedIOException(new Corruption("the journal is corrupt: segment " + segment.number() + " had "
+                + this + " at offset " + offset + " at startup, but no longer does"));
     }
 
     @Override

@@ -56,7 +56,7 @@ final class TreeEdit {
     /** The next transaction's edit: {@code zxid} must come after the tree's own. */
     static TreeEdit next(DataTree from, long zxid, long timeMs) {
         if (zxid <= from.zxid()) {
-            throw new Inconsistency("zxid " + Long.toHexString(zxid) + " does not come after the tree's "
+            throw new Inconsistency("zxid " + Long.toHexString(zxid) + " is not after the tree's zxid "
                     + Long.toHexString(from.zxid()));
         }
         return new TreeEdit(from, zxid, timeMs);
@@ -155,14 +155,14 @@ final class TreeEdit {
         ZNode parent = way.node;
         String name = ZPath.name(path);
         if (parent.child(name) != null) {
-            throw new Inconsistency("there is a node already to create at " + path);
+            throw new Inconsistency("cannot create " + path + ": the znode already exists");
         }
         boolean owned = txn.ephemeralOwner() != 0;
         if (name.isEmpty() || !ZPath.isStorable(path) || owned != (txn.kind() == NodeKind.EPHEMERAL)) {
-            throw new Inconsistency("no node can be created at " + path + " as " + txn.kind());
+            throw new Inconsistency("cannot create " + path + " as " + txn.kind());
         }
         if (!parent.kind().bearsChildren()) {
-            throw new Inconsistency("what is above bears no children: " + path);
+            throw new Inconsistency("the parent cannot have children: " + path);
         }
         ZNode node = ZNode.created(txn, shared(txn.acl(), parent), zxid, timeMs);
         ZNode grown = parent.withCreated(name, node, zxid);
@@ -217,7 +217,7 @@ final class TreeEdit {
 
     private void delete(String path) {
         if (path.length() <= 1) {
-            throw new Inconsistency("the root can't be deleted");
+            throw new Inconsistency("the root cannot be deleted");
         }
         String parentPath = ZPath.parent(path);
         Way way = Way.to(parentPath, root);
@@ -225,7 +225,7 @@ final class TreeEdit {
         String name = ZPath.name(path);
         ZNode node = parent.child(name);
         if (node == null || node.childCount() > 0) {
-            throw new Inconsistency("no node without children to delete at " + path);
+            throw new Inconsistency("cannot delete " + path + ": it is missing or has children");
         }
         ZNode shrunk = parent.withDeleted(name, zxid);
         replace(parentPath, way, shrunk);
@@ -275,7 +275,7 @@ final class TreeEdit {
 
     private Result openSession(Txn.OpenSession txn) {
         if (sessions.containsKey(txn.id())) {
-            throw new Inconsistency("session " + Long.toHexString(txn.id()) + " is open already");
+            throw new Inconsistency("session " + Long.toHexString(txn.id()) + " is already open");
         }
         Session session = new Session(txn.id(), txn.password(), txn.timeoutMs(), zxid);
         sessions = sessions.putting(session.id(), session);
@@ -305,7 +305,7 @@ final class TreeEdit {
             }
         }
         if (ephemerals.has(txn.id())) {
-            throw new Inconsistency("ephemerals of closed session " + Long.toHexString(txn.id()) + " are left");
+            throw new Inconsistency("closed session " + Long.toHexString(txn.id()) + " still has ephemerals");
         }
         sessions = sessions.removing(txn.id());
         digest -= TreeDigest.session(session);
@@ -321,7 +321,7 @@ final class TreeEdit {
     private Session existingSession(long id) {
         Session session = sessions.get(id);
         if (session == null) {
-            throw new Inconsistency("no session " + Long.toHexString(id));
+            throw new Inconsistency("session " + Long.toHexString(id) + " not found");
         }
         return session;
     }
@@ -379,7 +379,7 @@ final class TreeEdit {
         }
 
         private static Inconsistency missing(String path) {
-            return new Inconsistency("no node at " + path);
+            return new Inconsistency("znode " + path + " not found");
         }
 
         /** The root of a tree that has {@code next} in the node's place. */

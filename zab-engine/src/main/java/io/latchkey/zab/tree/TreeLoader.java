@@ -48,7 +48,7 @@ public final class TreeLoader {
 
     public void session(Session session) {
         if (sessions.put(session.id(), session) != null) {
-            throw new IllegalArgumentException("session " + Long.toHexString(session.id()) + " twice");
+            throw new IllegalArgumentException("duplicate session " + Long.toHexString(session.id()));
         }
         digest += TreeDigest.session(session);
     }
@@ -69,13 +69,13 @@ public final class TreeLoader {
     /** @param node its {@code childCount} says how many children follow */
     public void node(String name, NodeView node) {
         if (node.childCount() < 0) {
-            throw new IllegalArgumentException("negative count of children");
+            throw new IllegalArgumentException("negative child count");
         }
         Open above = open.peek();
         if (above != null) {
             above.checkNext(name);
         } else if (root != null || !name.isEmpty()) {
-            throw new IllegalArgumentException("node " + name + " belongs to no parent");
+            throw new IllegalArgumentException("znode " + name + " has no parent");
         }
         open.push(new Open(name, node, above));
         closeFull();
@@ -123,7 +123,7 @@ public final class TreeLoader {
         } else if (node.owner() != 0) {
             throw new IllegalArgumentException(above.pathOf(name) + " has an owner but is not ephemeral");
         } else if (node.childCount() > 0 && !node.kind().bearsChildren()) {
-            throw new IllegalArgumentException(above.pathOf(name) + " bears no children and has some");
+            throw new IllegalArgumentException(above.pathOf(name) + " has children, but its kind does not allow them");
         } else if (node.isReapable()) {
             reapable.add(above.pathOf(name));
         }
@@ -132,7 +132,7 @@ public final class TreeLoader {
     /** Returns the memory that is charged for the znode. */
     private long count(long pathHash, int pathLength, String name, NodeView node) {
         if (node.createCount() < 0) {
-            throw new IllegalArgumentException("negative count of children");
+            throw new IllegalArgumentException("negative child count");
         }
         digest += TreeDigest.node(pathHash, node);
         nodes++;
@@ -146,7 +146,7 @@ public final class TreeLoader {
     private void ephemeral(String path, NodeView node) {
         long owner = node.owner();
         if (!sessions.containsKey(owner) || node.childCount() > 0) {
-            throw new IllegalArgumentException(path + " is ephemeral without session or with children");
+            throw new IllegalArgumentException("ephemeral " + path + " has no session, or has children");
         }
         ephemerals = ephemerals.adding(owner, path);
     }
@@ -155,8 +155,8 @@ public final class TreeLoader {
     public DataTree finish(long expectedDigest) {
         DataTree tree = finish();
         if (digest != expectedDigest) {
-            throw new IllegalArgumentException("digest is " + Long.toHexString(digest) + ", but "
-                    + Long.toHexString(expectedDigest) + " was written");
+            throw new IllegalArgumentException("the digest is " + Long.toHexString(digest)
+                    + ", but the stored digest is " + Long.toHexString(expectedDigest));
         }
         return tree;
     }
@@ -165,7 +165,7 @@ public final class TreeLoader {
     public DataTree finish() {
         ZNode top = root;
         if (top == null || !open.isEmpty()) {
-            throw new IllegalArgumentException("nodes are missing");
+            throw new IllegalArgumentException("znodes are missing");
         }
         DataTree.Totals totals = new DataTree.Totals(digest, nodes, dataBytes, memoryBytes, sessionScopedBytes);
         DataTree.Indexes indexes = new DataTree.Indexes(
@@ -206,10 +206,11 @@ public final class TreeLoader {
         void checkNext(String child) {
             String problem = ZPath.nameProblem(child);
             if (problem != null || pathLength + 1 + child.length() > ZPath.STORED_LENGTH_MAX) {
-                throw new IllegalArgumentException("bad or too long path below " + path());
+                throw new IllegalArgumentException("invalid or overlong path under " + path());
             }
             if (child.compareTo(children.last()) <= 0) {
-                throw new IllegalArgumentException(child + " comes after " + children.last() + " below " + path());
+                throw new IllegalArgumentException(
+                        child + " is out of order after " + children.last() + " under " + path());
             }
         }
 

@@ -46,7 +46,7 @@ class HistoryTest {
         history.truncateAfter(zxid(2, 1));
         assertThat(history.last()).isEqualTo(zxid(2, 1));
         stops("a committed proposal is never truncated", () -> history.truncateAfter(zxid(1, 1)));
-        stops("TRUNC names a zxid of this history", () -> history.truncateAfter(zxid(2, 9)));
+        stops("TRUNC refers to a zxid in this history", () -> history.truncateAfter(zxid(2, 9)));
     }
 
     @Test
@@ -93,13 +93,13 @@ class HistoryTest {
         history.compact(zxid(1, 1), 0, Long.MAX_VALUE);
         assertThat(history.floor()).as("one below the floor says nothing").isEqualTo(zxid(1, 2));
         stops("a snapshot covers committed proposals only", () -> history.compact(zxid(4, 1), 0, Long.MAX_VALUE));
-        stops("only what follows the floor is here", () -> history.between(zxid(1, 1), history.last()));
+        stops("only proposals above the floor are retained", () -> history.between(zxid(1, 1), history.last()));
     }
 
     @Test
     void a_whole_tree_takes_the_place_of_the_history() {
         history.commitTo(zxid(2, 1), out::deliver);
-        stops("a snapshot never goes back in time", () -> history.reset(zxid(1, 2), null));
+        stops("a snapshot is never older than the previous one", () -> history.reset(zxid(1, 2), null));
         history.reset(zxid(3, 7), null);
         assertThat(history.floor()).isEqualTo(zxid(3, 7));
         assertThat(history.last()).isEqualTo(history.committed()).isEqualTo(zxid(3, 7));

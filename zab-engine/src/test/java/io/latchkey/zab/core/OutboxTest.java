@@ -111,21 +111,21 @@ class OutboxTest {
     void tickets_that_cannot_be_stop_the_server() {
         assertThatThrownBy(() -> out.sendAfter(1, 2, new Ping(1, 0)))
                 .isInstanceOf(InvariantViolation.class)
-                .hasMessage("a message waits for a write that was asked for");
+                .hasMessage("a deferred message waits for a requested write");
         append(1);
         append(2);
         out.sendAfter(2, 2, new Ping(1, 0));
         assertThatThrownBy(() -> out.sendAfter(1, 2, new Ping(1, 0)))
-                .hasMessage("what waits for the disk leaves in ticket order");
+                .hasMessage("deferred messages are sent in ticket order");
         assertThatThrownBy(() -> out.onDurable(3)).hasMessage("writes become durable in ticket order, each once");
     }
 
     @Test
     void an_epoch_is_promised_once_and_entered_as_promised() {
         Epochs epochs = new Epochs(out, 3, 2, 0);
-        assertThatThrownBy(() -> epochs.promise(3)).hasMessage("an epoch is promised once");
+        assertThatThrownBy(() -> epochs.promise(3)).hasMessage("an epoch is accepted only once");
         epochs.promise(4);
-        assertThatThrownBy(() -> epochs.enter(3)).hasMessage("the epoch entered is the one promised last");
+        assertThatThrownBy(() -> epochs.enter(3)).hasMessage("the epoch being entered is the last accepted epoch");
         assertThat(epochs.enter(4)).isEqualTo(epochs.ticket()).isEqualTo(2);
         assertThat(epochs.current()).isEqualTo(4);
     }

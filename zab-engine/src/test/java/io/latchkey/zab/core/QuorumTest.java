@@ -67,15 +67,18 @@ class QuorumTest {
         assertThat(joint.settled().ids()).containsExactly(1, 2, 3);
         assertThatThrownBy(() -> joint.towards(three.members()))
                 .isInstanceOf(InvariantViolation.class)
-                .hasMessage("one change of membership at a time");
+                .hasMessage("only one membership change is in progress");
     }
 
     @Test
     void ids_that_cannot_be_are_refused_with_the_reason() {
-        assertThatThrownBy(QuorumConfig::majorityOf).hasMessage("an ensemble has at least one voter with a weight");
-        assertThatThrownBy(() -> QuorumConfig.majorityOf(1, 0)).hasMessage("server id 0 is not within 1 to 254");
-        assertThatThrownBy(() -> QuorumConfig.majorityOf(255)).hasMessage("server id 255 is not within 1 to 254");
-        assertThatThrownBy(() -> QuorumConfig.majorityOf(3, 1, 3)).hasMessage("server id 3 is given twice");
+        assertThatThrownBy(QuorumConfig::majorityOf)
+                .hasMessage("a cluster must have at least one voter with a positive weight");
+        assertThatThrownBy(() -> QuorumConfig.majorityOf(1, 0))
+                .hasMessage("server ID must be between 1 and 254, but is 0");
+        assertThatThrownBy(() -> QuorumConfig.majorityOf(255))
+                .hasMessage("server ID must be between 1 and 254, but is 255");
+        assertThatThrownBy(() -> QuorumConfig.majorityOf(3, 1, 3)).hasMessage("duplicate server ID 3");
     }
 
     @Test
@@ -150,7 +153,7 @@ class QuorumTest {
 
     @Test
     void limits_that_make_no_sense_are_refused_with_the_reason() {
-        assertThatThrownBy(() -> ZabConfig.of(0, three)).hasMessageContaining("server id 0 is not within");
+        assertThatThrownBy(() -> ZabConfig.of(0, three)).hasMessageContaining("server ID must be between");
         assertThatThrownBy(() -> new ZabConfig(7, three, 0, 2, 2, 2, 0, 0, 1, 0))
                 .hasMessage("electionQuietTicks is 0, but must be at least 1");
         assertThatThrownBy(() -> new ZabConfig(7, three, 1, 2, 2, 2, -1, 0, 1, 0))
@@ -158,9 +161,9 @@ class QuorumTest {
         assertThatThrownBy(() -> new ZabConfig(7, three, 1, 2, 2, 2, 0, 0, 0, 0))
                 .hasMessageContaining("epochTxnsMax is 0");
         assertThatThrownBy(() -> new ZabConfig(7, three, 1, 2, 2, 2, 0, 0, Zxid.COUNTER_MAX + 1, 0))
-                .hasMessageContaining("within 1 and 4294967295");
+                .hasMessageContaining("between 1 and 4294967295");
         assertThatThrownBy(() -> new ZabConfig(7, three, 1, 2, 2, 2, 0, 0, 256, Zxid.LATE_START))
-                .hasMessage("epochTxnsMax is 256, but must be within 1 and 255");
+                .hasMessage("epochTxnsMax is 256, but must be between 1 and 255");
         assertThatThrownBy(() -> new ZabConfig(7, three, 1, 2, 2, 2, 0, 0, 1, 7))
                 .hasMessage("epochStart is 7, but must be 0 or 4294967040");
     }

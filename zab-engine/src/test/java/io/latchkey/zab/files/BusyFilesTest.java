@@ -35,7 +35,7 @@ class BusyFilesTest {
     void who_never_lets_go_is_told_of() {
         FileSystemException inUse = new FileSystemException("segment", null, "used by another process");
         assertThatThrownBy(() -> free(Platform.WINDOWS, Integer.MAX_VALUE, inUse))
-                .hasMessageContaining("segment: used by another process; end the program that has it open");
+                .hasMessageContaining("segment: used by another process; close the program that has it open");
     }
 
     @Test

@@ -265,7 +265,7 @@ class TreeFormatTest {
         assertThatThrownBy(() -> read(bytes))
                 .isInstanceOf(FormatException.class)
                 .hasMessageContaining(
-                        "written by a later version of Latchkey: its format is 3, and this one reads up to 2");
+                        "written by a later version of Latchkey: format 3, but this version supports up to 2");
     }
 
     @Test
@@ -314,13 +314,14 @@ class TreeFormatTest {
     void what_is_no_tree_is_refused() {
         Named a = node("a", NodeKind.PERSISTENT, 0, 0);
         Named b = node("b", NodeKind.PERSISTENT, 0, 0);
-        assertRefused("comes after", node("", NodeKind.PERSISTENT, 0, 2), b, a);
-        assertRefused("comes after", node("", NodeKind.PERSISTENT, 0, 2), a, a);
+        assertRefused("out of order", node("", NodeKind.PERSISTENT, 0, 2), b, a);
+        assertRefused("out of order", node("", NodeKind.PERSISTENT, 0, 2), a, a);
         assertRefused("missing", node("", NodeKind.PERSISTENT, 0, 2), a);
         assertRefused("no parent", node("", NodeKind.PERSISTENT, 0, 1), a, b);
         assertRefused("no parent", a);
-        assertRefused("bad or too long", node("", NodeKind.PERSISTENT, 0, 1), node("..", NodeKind.PERSISTENT, 0, 0));
-        assertRefused("bad or too long", node("", NodeKind.PERSISTENT, 0, 1), node("", NodeKind.PERSISTENT, 0, 0));
+        assertRefused(
+                "invalid or overlong", node("", NodeKind.PERSISTENT, 0, 1), node("..", NodeKind.PERSISTENT, 0, 0));
+        assertRefused("invalid or overlong", node("", NodeKind.PERSISTENT, 0, 1), node("", NodeKind.PERSISTENT, 0, 0));
         assertRefused("session", node("", NodeKind.PERSISTENT, 0, 1), node("e", NodeKind.EPHEMERAL, 7, 0));
         assertRefused("owner", node("", NodeKind.PERSISTENT, 0, 1), node("e", NodeKind.PERSISTENT, 7, 0));
         assertRefused("negative", node("", NodeKind.PERSISTENT, 0, -1));

@@ -121,7 +121,7 @@ class TxnFormatTest {
         }
         assertThatThrownBy(() -> TxnFormat.decode(Arrays.copyOf(bytes, bytes.length + 1)))
                 .isInstanceOf(FormatException.class)
-                .hasMessageContaining("too many");
+                .hasMessageContaining("trailing bytes");
     }
 
     @ParameterizedTest

@@ -44,7 +44,7 @@ class DataDirTest {
                         .withMessageContaining("the data directory " + root)
                         .withMessageContaining(
                                 "in use by process " + ProcessHandle.current().pid())
-                        .withMessageContaining("a directory of its own");
+                        .withMessageContaining("use a different directory");
             }
             // A refusal must not cost the first one its lock.
             assertThat(openInAnotherProcess(config.dataDir())).contains("in use by process");
@@ -110,7 +110,8 @@ class DataDirTest {
         assumeTrue(Files.isDirectory(proc.getParent()), "only Linux has such a place at hand");
         assertThatIOException()
                 .isThrownBy(() -> DataDir.open(proc))
-                .withMessageContaining("cannot create the data directory /proc/latchkey (none can be made there)");
+                .withMessageContaining(
+                        "cannot create the data directory /proc/latchkey (the file system does not allow it)");
     }
 
     @Test

@@ -56,7 +56,7 @@ class DiskFullTest {
         assertThat(child.exitValue())
                 .as("a JVM that was killed by a signal exits otherwise")
                 .isZero();
-        assertThat(report).contains("No space left").contains("free space there");
+        assertThat(report).contains("No space left").contains("free disk space");
         long durable = Long.parseLong(report.substring(REPORT.length(), report.indexOf(':')));
         assertThat(durable).isGreaterThan(100);
         freeSpace();
@@ -77,7 +77,7 @@ class DiskFullTest {
         assertThatIOException()
                 .isThrownBy(() -> Disk.stateOf(dir))
                 .withMessageContaining("No space left")
-                .withMessageContaining("free space there and start the server again");
+                .withMessageContaining("free disk space and restart the server");
         freeSpace();
         assertHolds(Disk.stateOf(dir), 10);
     }

@@ -81,11 +81,11 @@ class DiskStorageTest {
         for (int i = 0; i < 2; i++) {
             assertThatExceptionOfType(Corruption.class)
                     .isThrownBy(() -> Disk.stateOf(dir))
-                    .withMessageContaining("no snapshot fits the journal")
+                    .withMessageContaining("no snapshot matches the journal")
                     .withMessageContaining("ends at 1:1000")
                     .withMessageContaining(snapshot(900).toString())
-                    .withMessageContaining("checksum is wrong")
-                    .withMessageContaining("move this server's data directory away");
+                    .withMessageContaining("checksum mismatch")
+                    .withMessageContaining("move this server's data directory aside");
         }
         assertThat(snapshot(900)).exists();
         Disk.flipBit(snapshot(900), 16);

@@ -309,7 +309,7 @@ public final class JournalBytes {
             if (next == null) {
                 scan.checkEnd();
             } else if (scan.records() < count) {
-                throw scan.damage("the next segment says that this one has " + count + " records");
+                throw scan.damage("the next segment's header counts " + count + " records");
             } else if (recovered.fold.last() != next.base()
                     || !recovered.fold.epochs().equals(next.epochs())) {
                 throw scan.damage("the next segment starts after " + Zxid.toString(next.base()));

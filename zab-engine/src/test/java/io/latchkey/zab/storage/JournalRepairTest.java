@@ -50,7 +50,7 @@ class JournalRepairTest {
         damage(590);
         MissingProposals missing = missing(dir);
         assertThat(missing.zxids()).containsExactly(z(590));
-        assertThat(missing.what()).contains("the journal is damaged: in ").contains("checksum is wrong");
+        assertThat(missing.what()).contains("the journal is corrupt: in ").contains("wrong checksum");
         assertThat(missing.left().stream().map(Proposal::zxid))
                 .containsExactlyElementsOf(LongStream.rangeClosed(1, LAST)
                         .filter(i -> i != 590)
@@ -339,6 +339,6 @@ class JournalRepairTest {
         try (DiskStorage storage = Disk.openOneOfMany(dir)) {
             assertThat(storage.recover().log()).isEmpty();
         }
-        assertThat(dir.resolve("damaged-1/reason.txt")).content().contains("the journal is damaged");
+        assertThat(dir.resolve("damaged-1/reason.txt")).content().contains("the journal is corrupt");
     }
 }

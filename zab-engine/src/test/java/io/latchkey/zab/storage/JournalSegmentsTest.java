@@ -54,7 +54,7 @@ class JournalSegmentsTest {
         server.stopAfter(1, 900, 1000);
         Path second = Disk.files(dir, ".sealed").get(1);
         Files.delete(second);
-        assertRefused(dir).withMessageContaining("segment 100002 is missing in " + dir.resolve("journal"));
+        assertRefused(dir).withMessageContaining("segment 100002 is missing from " + dir.resolve("journal"));
     }
 
     @Test
@@ -63,7 +63,7 @@ class JournalSegmentsTest {
         Files.delete(Disk.files(dir, ".sealed").get(0));
         assertThatExceptionOfType(Corruption.class)
                 .isThrownBy(() -> Disk.stateOf(dir))
-                .withMessageContaining("no snapshot fits the journal");
+                .withMessageContaining("no snapshot matches the journal");
     }
 
     @Test
@@ -101,9 +101,9 @@ class JournalSegmentsTest {
         for (Path file : Disk.files(dir, "")) {
             Files.delete(file);
         }
-        assertRefused(dir).withMessageContaining("it is empty, and there is a snapshot at 1:10");
+        assertRefused(dir).withMessageContaining("it is empty, but a snapshot exists at 1:10");
         Files.write(first, bytes);
-        assertRefused(dir).withMessageContaining("knows no epoch above 0, and there is a snapshot at 1:10");
+        assertRefused(dir).withMessageContaining("no epoch above 0, but a snapshot exists at 1:10");
     }
 
     @Test
@@ -113,7 +113,9 @@ class JournalSegmentsTest {
         try (FileChannel file = FileChannel.open(first, StandardOpenOption.WRITE)) {
             file.truncate(file.size() / 2);
         }
-        assertRefused(dir).withMessageContaining(first.toString()).withMessageContaining("the next segment says");
+        assertRefused(dir)
+                .withMessageContaining(first.toString())
+                .withMessageContaining("the next segment's header counts");
     }
 
     @Test
@@ -131,6 +133,6 @@ class JournalSegmentsTest {
         server.stopAfter(1, 900, 1000);
         Path first = Disk.files(dir, ".sealed").get(0);
         Files.copy(first, Path.of(first.toString().replace(".sealed", ".cq4")));
-        assertRefused(dir).withMessageContaining("one segment twice");
+        assertRefused(dir).withMessageContaining("the same segment twice");
     }
 }

@@ -50,7 +50,7 @@ class JournalVersionsTest {
         rewrite(file, at, 6, 3);
         assertLaterFormat(dir)
                 .withMessageContaining("record 10 in " + file)
-                .withMessageContaining("its format is 3, and this one reads up to 2; start the later version again");
+                .withMessageContaining("format 3, but this version supports up to 2");
         assertThat(dir.resolve("damaged-1")).doesNotExist();
     }
 
@@ -70,7 +70,7 @@ class JournalVersionsTest {
         rewrite(file, Disk.offsetOf(file, z(4)) - JournalCodec.HEAD_BYTES, 7, 77);
         assertLaterFormat(dir)
                 .withMessageContaining("record 4 in " + file)
-                .withMessageContaining("a type that this one does not know");
+                .withMessageContaining("unknown record type");
     }
 
     private static void rewrite(Path file, long record, int at, int value) throws IOException {

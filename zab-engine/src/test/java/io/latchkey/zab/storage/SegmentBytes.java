@@ -324,7 +324,7 @@ final class SegmentBytes {
         }
 
         Corruption damage(String proof) {
-            return new Corruption("the journal is damaged: in segment " + number + " record " + records + ", at offset "
+            return new Corruption("the journal is corrupt: in segment " + number + " record " + records + ", at offset "
                     + position + ", is missing or wrong: " + proof);
         }
     }

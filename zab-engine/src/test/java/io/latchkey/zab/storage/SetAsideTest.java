@@ -49,8 +49,8 @@ class SetAsideTest {
         assertSameFiles(before, dir.resolve("damaged-1"));
         assertThat(dir.resolve("damaged-1/reason.txt"))
                 .content()
-                .contains("the journal is damaged: in " + file)
-                .contains("checksum is wrong");
+                .contains("the journal is corrupt: in " + file)
+                .contains("wrong checksum");
     }
 
     @Test
@@ -68,14 +68,14 @@ class SetAsideTest {
             Files.delete(file);
         }
         assertStartsEmpty();
-        assertThat(dir.resolve("damaged-1/reason.txt")).content().contains("has lost its end, or all of it");
+        assertThat(dir.resolve("damaged-1/reason.txt")).content().contains("is truncated or lost");
     }
 
     @Test
     void a_snapshot_that_is_damaged_and_needed_does_too() throws IOException {
         Disk.flipBit(snapshot(500), 16);
         assertStartsEmpty();
-        assertThat(dir.resolve("damaged-1/reason.txt")).content().contains("no snapshot fits the journal");
+        assertThat(dir.resolve("damaged-1/reason.txt")).content().contains("no snapshot matches the journal");
     }
 
     @Test
@@ -115,7 +115,7 @@ class SetAsideTest {
             assertThatIOException()
                     .isThrownBy(() -> storage.setAside("the last straw"))
                     .withMessageContaining("the last straw")
-                    .withMessageContaining("keeps 8 sets of damaged data already: replace the disk");
+                    .withMessageContaining("already holds 8 quarantine directories; replace the disk");
         }
     }
 
@@ -196,7 +196,7 @@ class SetAsideTest {
         Files.writeString(dir.resolve("latchkey.setting-aside"), "somewhere\n");
         assertThatIOException()
                 .isThrownBy(() -> Disk.stateOf(dir))
-                .withMessageContaining("latchkey.setting-aside does not say where to")
+                .withMessageContaining("latchkey.setting-aside must be the number")
                 .withMessageContaining("somewhere");
     }
 

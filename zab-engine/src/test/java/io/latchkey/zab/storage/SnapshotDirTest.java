@@ -121,7 +121,7 @@ class SnapshotDirTest {
         assertThatIOException()
                 .isThrownBy(() -> snapshots.check(z(1)))
                 .isNotInstanceOf(Corruption.class)
-                .withMessageContaining(file + " was written by a later version of Latchkey: its format is 3");
+                .withMessageContaining(file + " was written by a later version of Latchkey: format 3");
     }
 
     @Test

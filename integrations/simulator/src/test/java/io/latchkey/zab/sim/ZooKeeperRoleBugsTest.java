@@ -67,7 +67,7 @@ class ZooKeeperRoleBugsTest {
                 ZooKeeperRoleBugsTest::stalledLeader,
                 PlantedMistakes.BOND_NUMBERS_IGNORED,
                 "COMMIT follows UPTODATE",
-                "proposals follow the promise");
+                "proposals arrive only after the epoch is accepted");
     }
 
     @Test
@@ -81,7 +81,7 @@ class ZooKeeperRoleBugsTest {
                 new Setup(1, 5, 2, FaultProfile.MIXED),
                 ZooKeeperRoleBugsTest::newLeaders,
                 PlantedMistakes.OBSERVER_COUNTED,
-                "ACKEPOCH comes once in a bond");
+                "ACKEPOCH arrives once per follower session");
     }
 
     @Test

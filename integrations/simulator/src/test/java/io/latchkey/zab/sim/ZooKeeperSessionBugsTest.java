@@ -50,7 +50,7 @@ class ZooKeeperSessionBugsTest {
         holds(
                 scenario -> scenario.run(8_000),
                 PlantedMistakes.CLOSE_LEAVES_EPHEMERALS,
-                "ephemerals of closed session",
+                "still has ephemerals",
                 "digest");
     }
 
@@ -95,6 +95,6 @@ class ZooKeeperSessionBugsTest {
 
     @Test
     void w34_nothing_is_created_behind_the_close_of_its_session() {
-        holds(scenario -> scenario.run(12_000), PlantedMistakes.CREATE_AFTER_CLOSE, "digest", "no session");
+        holds(scenario -> scenario.run(12_000), PlantedMistakes.CREATE_AFTER_CLOSE, "digest", "not found");
     }
 }

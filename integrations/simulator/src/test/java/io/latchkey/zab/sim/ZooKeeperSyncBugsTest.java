@@ -110,7 +110,7 @@ class ZooKeeperSyncBugsTest {
         holds(
                 ZooKeeperSyncBugsTest::comeBackAndCrash,
                 PlantedMistakes.PROPOSALS_BEFORE_UPTODATE_DROPPED,
-                "what is committed was proposed here before",
+                "a committed proposal is in the local history",
                 "a history has no gap");
     }
 
@@ -172,7 +172,7 @@ class ZooKeeperSyncBugsTest {
         holds(
                 ZooKeeperSyncBugsTest::snapshot,
                 PlantedMistakes.GAP_AFTER_SNAP,
-                "what is committed was proposed here before",
+                "a committed proposal is in the local history",
                 "a history has no gap");
     }
 
@@ -194,6 +194,6 @@ class ZooKeeperSyncBugsTest {
         holds(
                 ZooKeeperSyncBugsTest::leaderComesBackWithTail,
                 PlantedMistakes.TRUNC_TO_UNKNOWN,
-                "TRUNC names a zxid of this history");
+                "TRUNC refers to a zxid in this history");
     }
 }

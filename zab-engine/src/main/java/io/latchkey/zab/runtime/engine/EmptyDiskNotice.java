@@ -25,9 +25,9 @@ final class EmptyDiskNotice {
         List<Integer> awaited = zab.awaitedVoters();
         if (!awaited.isEmpty() && !awaited.equals(told)) {
             log.info(
-                    "the data directory is empty. A new cluster begins once all its servers are up: {} not yet. One that"
-                            + " runs already lets this server in by itself. If the others have data of a backup or an"
-                            + " import, stop all and give this one the same",
+                    "the data directory is empty. A new cluster starts once all its servers are running, and {} not"
+                            + " reachable yet. An existing cluster admits this server automatically. If the other servers were"
+                            + " restored or imported, stop them all and give this server the same data",
                     awaited.size() == 1 ? "server " + awaited.get(0) + " is" : "servers " + awaited + " are");
         }
         told = awaited;

@@ -78,7 +78,7 @@ public record EngineEnvironment(
             lock.lock();
             try {
                 if (closed || thread != null) {
-                    throw new IllegalStateException("a ticker starts once, before it is closed");
+                    throw new IllegalStateException("the ticker is already started or closed");
                 }
                 thread = new Thread(() -> run(tick), name);
                 thread.setDaemon(true);

@@ -335,7 +335,7 @@ final class EngineLoop implements Effects, LinkReader.Handler {
             return; // it is read again
         }
         if (primary.pending() >= inFlightMax) { // only if a server ignores its own limit
-            links.reset(from, "it forwards more than can be pending");
+            links.reset(from, "the peer exceeded the limit of pending forwarded requests");
         } else if (forwarded.epoch() == publisher.state().epoch()) { // otherwise its sender has lost this leader
             primary.submitForwarded(from, forwarded, submission);
         }
@@ -364,7 +364,7 @@ final class EngineLoop implements Effects, LinkReader.Handler {
                 links.answerProposals(
                         from, link, ProposalAnswers.answer(asked, disk.proposals(asked.from(), asked.to()), serves));
             } catch (IOException | UncheckedIOException e) { // old data of this server are damaged too
-                log.warn("server {} can't be given what its journal has lost: {}", from, e.getMessage());
+                log.warn("cannot send server {} the proposals missing from its journal: {}", from, e.getMessage());
                 links.answerProposals(from, link, ProposalAnswers.answer(asked, List.of(), serves));
             }
         });
@@ -450,7 +450,7 @@ final class EngineLoop implements Effects, LinkReader.Handler {
 
     @Override
     public void reconfigured(QuorumConfig config) {
-        log.info("the configuration is now {}", config);
+        log.info("cluster membership is now {}", config);
         links.reconfigured(config);
     }
 

@@ -23,11 +23,11 @@ final class LeaderNotice {
         log.debug("{}", now);
         boolean same = was.inBroadcast() && was.epoch() == now.epoch() && was.leader() == now.leader();
         if (now.inBroadcast() && !same) {
-            String role = now.leading() ? "leads" : "follows server " + now.leader();
-            log.info("server {} {}, in epoch {}: clients are served", now.serverId(), role, now.epoch());
+            String role = now.leading() ? "is the leader" : "is following server " + now.leader();
+            log.info("server {} {} in epoch {} and is serving clients", now.serverId(), role, now.epoch());
         } else if (was.inBroadcast() && !now.inBroadcast()) {
-            String what = was.leading() ? "leads no longer" : "has lost its leader";
-            log.info("server {} {}: clients wait for the next leader", now.serverId(), what);
+            String what = was.leading() ? "is no longer the leader" : "has lost its leader";
+            log.info("server {} {}; client requests wait for the next leader", now.serverId(), what);
         }
     }
 
@@ -35,8 +35,8 @@ final class LeaderNotice {
         ticks = state.inBroadcast() || zab.diskHangs() ? 0 : ticks + 1;
         if (ticks == patienceTicks) {
             log.warn(
-                    "server {} has had no leader for {} s and serves no clients. More than half of the servers {} must"
-                            + " run and reach each other; it goes on by itself then",
+                    "server {} has had no leader for {} s and is not serving clients. A quorum of the servers {} must be"
+                            + " running and connected; service then resumes automatically",
                     state.serverId(),
                     PATIENCE_MS / 1_000,
                     zab.quorum().ids());

@@ -112,7 +112,7 @@ final class Publisher {
         try {
             subscriber.onBatch(batch);
         } catch (RuntimeException e) {
-            log.error("a subscriber failed to process a batch; it still gets the next one", e);
+            log.error("a subscriber failed to process a batch; it will still receive the next one", e);
         }
     }
 }

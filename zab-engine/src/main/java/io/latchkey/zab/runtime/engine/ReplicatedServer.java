@@ -115,12 +115,13 @@ public final class ReplicatedServer implements ZabServer {
         lifecycle.lock();
         try {
             if (started || closed) {
-                throw new IllegalStateException("a server is started once, before it is closed");
+                throw new IllegalStateException("the server is already started or closed");
             }
             started = true;
             recover();
         } catch (IOException e) {
-            throw new UncheckedIOException("server " + config.zab().self() + " can't recover: " + e.getMessage(), e);
+            throw new UncheckedIOException(
+                    "server " + config.zab().self() + " cannot recover its data: " + e.getMessage(), e);
         } finally {
             lifecycle.unlock();
         }
@@ -172,7 +173,8 @@ public final class ReplicatedServer implements ZabServer {
             RecoveredState repaired = RecoveredState.from(environment.storage(), false);
             gotBack = found.size();
             log.warn(
-                    "the journal of server {} had lost {} transactions, and other servers gave them back: check its disk",
+                    "server {} recovered {} transactions from other servers that were missing from its journal; check"
+                            + " its disk",
                     config.zab().self(),
                     gotBack);
             return repaired;
@@ -245,7 +247,7 @@ public final class ReplicatedServer implements ZabServer {
     }
 
     private void stop(Throwable problem) {
-        log.error("server {} stops: it can't go on safely", config.zab().self(), problem);
+        log.error("server {} is stopping after a fatal error", config.zab().self(), problem);
         environment.ticker().close();
         environment.peers().close(); // so that the others notice at once, and need not wait for a timeout
         onFatal.accept(problem);
@@ -361,7 +363,7 @@ public final class ReplicatedServer implements ZabServer {
         try {
             environment.storage().close();
         } catch (IOException e) {
-            log.error("the disk of server {} could not be closed", config.zab().self(), e);
+            log.error("cannot close the storage of server {}", config.zab().self(), e);
         }
     }
 

@@ -92,13 +92,12 @@ final class StatusBoard {
         void onTick(DiskStatus now) {
             if (now.hangs() && !before.hangs()) {
                 log.warn(
-                        "the disk hangs: a write to the journal has been under way for {} ms. Clients can write as long as"
-                                + " the disks of a majority of the servers work; if this server leads, one of those takes"
-                                + " over. Look at the disk or volume of data.dir and data.logDir; this server goes on by"
-                                + " itself when it does",
+                        "disk stalled: a journal write has been in progress for {} ms. Writes continue while a quorum has"
+                                + " working disks; if this server is the leader, another takes over. Check the volumes of data.dir and"
+                                + " data.logDir; this server resumes automatically",
                         now.writingMs());
             } else if (before.hangs() && !now.hangs()) {
-                log.info("the disk works again: the write to the journal took {} s", before.writingMs() / 1_000);
+                log.info("the disk has recovered; the journal write took {} s", before.writingMs() / 1_000);
             }
             before = now;
         }

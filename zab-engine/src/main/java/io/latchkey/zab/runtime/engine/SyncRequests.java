@@ -63,7 +63,7 @@ final class SyncRequests {
     void asked(int from, PeerFrame.SyncAsked asked) {
         ServerState state = publisher.state();
         if (confirmations.pending() >= pendingMax) {
-            links.reset(from, "it asks for more than can be pending");
+            links.reset(from, "the peer exceeded the limit of pending sync requests");
         } else if (state.leading() && asked.epoch() == state.epoch()) { // otherwise its sender asks the next leader
             confirmations.ask(from, asked.number());
         }

@@ -24,7 +24,7 @@ public final class FullDiskHandOver {
             asked = false;
         } else if (!asked && primary.handOver()) {
             asked = true;
-            log.warn("this server's disk is nearly full, so it hands leadership over");
+            log.warn("transferring leadership because this server's disk is nearly full");
         }
     }
 }

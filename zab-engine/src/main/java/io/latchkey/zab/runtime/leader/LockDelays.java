@@ -25,7 +25,7 @@ public final class LockDelays {
     /** @param tickMs length of a tick in ms, at least 1 */
     public LockDelays(int tickMs) {
         if (tickMs < 1) {
-            throw new IllegalArgumentException("a tick has a length");
+            throw new IllegalArgumentException("tickMs must be positive");
         }
         this.tickMs = tickMs;
     }

@@ -216,9 +216,8 @@ public final class Primary {
     private void tellOfRefusals() {
         if (ticks >= nextToldTicks) {
             nextToldTicks = ticks + TOLD_TICKS;
-            log.warn(
-                    "writes that add data are refused: the data limit is reached. Run 'latchkey memory' to see what uses"
-                            + " the memory and to free it, or increase the heap (-Xmx in jvm.options)");
+            log.warn("rejecting writes that add data: the data limit is reached. Run 'latchkey memory' to inspect and"
+                    + " free memory, or increase the heap (-Xmx in jvm.options)");
         }
     }
 
@@ -245,7 +244,7 @@ public final class Primary {
             // This is a bug, probably in a write rule. If it stopped this server, the next leader would get the same
             // request and stop too, and so on until no server is left.
             log.error(
-                    "a request could not be prepared and is refused: {}",
+                    "rejected a request that could not be prepared: {}",
                     submission.request().getClass(),
                     e);
             Submission refused = refused(submission, ErrorCode.SYSTEM_ERROR);
@@ -261,10 +260,12 @@ public final class Primary {
             long zxid, int originServer, long originNumber, Submission submission, int bytes) {
         if (submission.request() instanceof Request.CloseSession
                 || submission.request() instanceof Request.ExpireSession) {
-            log.warn("the history of configuration leaves out the end of a session: it would take {} bytes", bytes);
+            log.warn(
+                    "omitting a session expiry from the configuration history: the transaction would take {} bytes",
+                    bytes);
             return new Preparer(List.of()).prepare(ahead, zxid, originServer, originNumber, lastTimeMs, submission);
         }
-        log.warn("refused a transaction of {} bytes, the most is {}", bytes, txnBytesMax);
+        log.warn("rejected a transaction of {} bytes; the limit is {}", bytes, txnBytesMax);
         return prepare(zxid, originServer, originNumber, refused(submission, ErrorCode.BAD_ARGUMENTS));
     }
 

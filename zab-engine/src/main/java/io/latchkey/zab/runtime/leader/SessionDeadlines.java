@@ -61,7 +61,7 @@ public final class SessionDeadlines {
      */
     public SessionDeadlines(int tickMs, int bucketTicks) {
         if (tickMs < 1 || bucketTicks < 1) {
-            throw new IllegalArgumentException("ticks and buckets have a length");
+            throw new IllegalArgumentException("tickMs and bucketTicks must be positive");
         }
         this.tickMs = tickMs;
         this.bucketTicks = bucketTicks;

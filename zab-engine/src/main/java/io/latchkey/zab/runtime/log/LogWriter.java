@@ -397,12 +397,12 @@ public final class LogWriter implements TurnRunner {
             status = new DiskStatus(space.freeBytes(), low);
             if (low && !was) {
                 log.warn(
-                        "the disk is nearly full, {} MiB are free: clients can only read here. Make room; from {} MiB on"
-                                + " they can write again",
+                        "the disk is nearly full ({} MiB free), so this server is read-only. Writes resume when {} MiB are"
+                                + " free",
                         space.freeBytes() / MIB,
                         (space.freeBytesMin() + space.freeBytesMin() / 4 + MIB - 1) / MIB);
             } else if (was && !low) {
-                log.info("{} MiB are free on the disk again: clients can write here", space.freeBytes() / MIB);
+                log.info("{} MiB of disk space are free; this server accepts writes again", space.freeBytes() / MIB);
             }
         }
     }

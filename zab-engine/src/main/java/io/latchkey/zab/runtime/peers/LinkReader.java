@@ -77,7 +77,7 @@ public final class LinkReader implements PeerFrame.Receiver {
     @Override
     public void onProposed(Proposal proposal) {
         if (bond == NO_BOND) {
-            throw new FormatException("a proposal for no bond");
+            throw new FormatException("proposal outside a follower session");
         }
         handler.onMessage(peer, new Message.Propose(bond, proposal));
     }
@@ -104,7 +104,7 @@ public final class LinkReader implements PeerFrame.Receiver {
 
     private PeerFrame.SnapshotStart currentSnapshot() {
         if (snapshot == null) {
-            throw new FormatException("a part of no snapshot");
+            throw new FormatException("snapshot chunk without a snapshot");
         }
         return snapshot;
     }
@@ -159,7 +159,7 @@ public final class LinkReader implements PeerFrame.Receiver {
 
     @Override
     public void onProposalsAnswered(PeerFrame.ProposalsAnswered answered) {
-        throw new FormatException("proposals that this server has not asked for"); // it did so on earlier links only
+        throw new FormatException("unsolicited proposals"); // it did so on earlier links only
     }
 
     @Override

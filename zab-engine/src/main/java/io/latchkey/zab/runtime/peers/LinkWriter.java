@@ -123,7 +123,7 @@ final class LinkWriter implements Message.Receiver {
 
     @Override
     public void onSnap(int from, Message.Snap m) {
-        Check.that(false, "a snapshot is sent chunk by chunk, as the peer takes them");
+        Check.that(false, "snapshot chunks are sent only when the peer has capacity");
     }
 
     @Override

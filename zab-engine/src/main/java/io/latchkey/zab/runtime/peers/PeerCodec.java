@@ -202,13 +202,13 @@ public final class PeerCodec {
     /** @throws FormatException if the bytes are not a frame */
     public static PeerFrame decode(byte[] frame) {
         if (frame.length < HEAD_BYTES) {
-            throw new FormatException("a frame of " + frame.length + " bytes is none");
+            throw new FormatException("a frame of " + frame.length + " bytes is too short");
         }
         if (frame[0] != VERSION) {
-            throw new FormatException("frame version " + frame[0] + " is not " + VERSION);
+            throw new FormatException("unsupported frame version " + frame[0] + ", expected " + VERSION);
         }
         if ((int) INT.get(frame, 2) != checksum(frame)) {
-            throw new FormatException("checksum of a frame of " + frame.length + " bytes is wrong");
+            throw new FormatException("checksum mismatch in a frame of " + frame.length + " bytes");
         }
         return decodeBody(frame[1], frame);
     }
@@ -246,7 +246,7 @@ public final class PeerCodec {
             return new Message.FollowerInfo(n[0], n[1], n[2]);
         }
         if (kind < LEADER_INFO || kind > PING) {
-            throw new FormatException("unknown kind of frame: " + kind);
+            throw new FormatException("unknown frame kind " + kind);
         }
         long bond = first(frame, 2);
         long second = number(frame, 8);
@@ -287,7 +287,7 @@ public final class PeerCodec {
     /** Of a server, or {@link Message.Abdicate#NOBODY}. */
     private static int serverId(long number) {
         if (number < Message.Abdicate.NOBODY || number > Member.ID_MAX) {
-            throw new FormatException(number + " is no server id");
+            throw new FormatException("invalid server ID " + number);
         }
         return (int) number;
     }
@@ -337,7 +337,7 @@ public final class PeerCodec {
 
     private static long number(byte[] frame, int at) {
         if (frame.length < HEAD_BYTES + at + 8) {
-            throw new FormatException("a frame of " + frame.length + " bytes ends early");
+            throw new FormatException("a frame of " + frame.length + " bytes is truncated");
         }
         return (long) LONG.get(frame, HEAD_BYTES + at);
     }
@@ -348,7 +348,7 @@ public final class PeerCodec {
 
     private static long[] numbers(byte[] frame) {
         if ((frame.length - HEAD_BYTES) % 8 != 0) {
-            throw new FormatException("a frame of " + frame.length + " bytes is not one of numbers");
+            throw new FormatException("a frame of " + frame.length + " bytes is not a list of numbers");
         }
         long[] numbers = new long[(frame.length - HEAD_BYTES) / 8];
         for (int i = 0; i < numbers.length; i++) {
@@ -370,14 +370,14 @@ public final class PeerCodec {
 
     private static void checkNumbers(byte[] frame, int count) {
         if (frame.length != HEAD_BYTES + 8 * count) {
-            throw new FormatException("a frame of " + frame.length + " bytes is not one of " + count + " numbers");
+            throw new FormatException("a frame of " + frame.length + " bytes is not a list of " + count + " numbers");
         }
     }
 
     private static boolean flag(byte[] frame) {
         long flag = first(frame, 1);
         if (flag != 0 && flag != 1) {
-            throw new FormatException(flag + " is neither yes nor no");
+            throw new FormatException("invalid boolean " + flag);
         }
         return flag == 1;
     }
@@ -385,7 +385,7 @@ public final class PeerCodec {
     private static int chunks(byte[] frame) {
         long chunks = first(frame, 1);
         if (chunks < 1 || chunks > Integer.MAX_VALUE) {
-            throw new FormatException(chunks + " is no number of chunks");
+            throw new FormatException("invalid chunk count " + chunks);
         }
         return (int) chunks;
     }

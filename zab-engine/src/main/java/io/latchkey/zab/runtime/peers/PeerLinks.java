@@ -116,7 +116,7 @@ public final class PeerLinks implements LinkReader.SnapshotHandler {
             try {
                 link.reader.read(frames.element());
             } catch (FormatException e) {
-                reset(peer, "it sent what can't be read: " + e.getMessage());
+                reset(peer, "malformed frame: " + e.getMessage());
             }
             if (!budget.isSpent()) {
                 frames.remove();
@@ -128,7 +128,7 @@ public final class PeerLinks implements LinkReader.SnapshotHandler {
     public void reset(int peer, String why) {
         Link link = links[peer];
         if (link != null && !link.broken) {
-            log.warn("the link to server {} is reset: {}", peer, why);
+            log.warn("resetting the link to server {}: {}", peer, why);
             link.broken = true;
             transport.reset(peer, link.number);
         }
@@ -157,7 +157,7 @@ public final class PeerLinks implements LinkReader.SnapshotHandler {
             return;
         }
         if (link.snapshot != null) {
-            reset(peer, "it needs another snapshot before it has taken the last one");
+            reset(peer, "the peer needs a new snapshot before it has received the previous one");
             return;
         }
         SnapshotOffer offer = offers.offer(peer, bond, tree);
@@ -179,9 +179,9 @@ public final class PeerLinks implements LinkReader.SnapshotHandler {
         SnapshotSender sender = sender(peer, bond);
         if (sender != null) {
             if (sender.isStarted() || chunks < 0) {
-                throw new FormatException("a snapshot is asked for twice, or from chunk " + chunks);
+                throw new FormatException("duplicate snapshot request, or invalid start chunk " + chunks);
             }
-            log.info("a snapshot goes to server {}{}", peer, chunks == 0 ? "" : ", from chunk " + chunks + " on");
+            log.info("sending a snapshot to server {}{}", peer, chunks == 0 ? "" : ", resuming at chunk " + chunks);
             sender.start(chunks);
         }
     }
@@ -313,7 +313,7 @@ public final class PeerLinks implements LinkReader.SnapshotHandler {
         }
         if (link.snapshot != null) {
             if (link.writer.bytes() > heldBytesMax) {
-                reset(link.peer, "too much waits for it to take a snapshot");
+                reset(link.peer, "too many frames are queued behind a snapshot transfer");
             }
             return;
         }

@@ -113,7 +113,7 @@ final class SnapshotDownload {
      */
     void chunk(byte[] chunk) {
         if (chunk.length == 0 || chunk.length > SnapshotOffer.CHUNK_BYTES || !pipe.put(chunk)) {
-            throw new FormatException("a chunk of " + chunk.length + " bytes after " + chunks);
+            throw new FormatException("unexpected chunk of " + chunk.length + " bytes after chunk " + chunks);
         }
         chunks++;
     }
@@ -128,7 +128,7 @@ final class SnapshotDownload {
         try {
             Attempt to = attempt;
             if (to == null || to.tail.size() + proposals.size() > to.start.tailCount()) {
-                throw new FormatException("more transactions behind a snapshot than were announced");
+                throw new FormatException("received more transactions after the snapshot than announced");
             }
             to.tail.addAll(proposals);
             change.signal();
@@ -151,7 +151,7 @@ final class SnapshotDownload {
             if (here == null
                     || here.attempt() != attempt
                     || here.attempt().start.bond() != bond) {
-                throw new FormatException("a snapshot ends before it was taken");
+                throw new FormatException("the snapshot transfer ended before it was complete");
             }
             return new ReceivedSnapshot(here.tree(), here.draft(), this);
         } finally {
@@ -199,7 +199,7 @@ final class SnapshotDownload {
                 complete(next, tree, draft);
             }
         } catch (TransferCancelled e) {
-            log.debug("the snapshot {} is {}", Zxid.toString(base), kept ? "here" : "wanted no more");
+            log.debug("the snapshot {} is {}", Zxid.toString(base), kept ? "here" : "no longer needed");
         } catch (IOException | RuntimeException | Inconsistency e) {
             fail(e);
         }
@@ -211,7 +211,7 @@ final class SnapshotDownload {
         draft.write(out -> read[0] = TreeFormat.read(new TeeInputStream(pipe, out)));
         DataTree tree = read[0];
         if (tree.zxid() != base || tree.digest() != baseDigest || !pipe.isEmpty()) {
-            throw new FormatException("the tree at " + Zxid.toString(base) + " was announced, and another one came");
+            throw new FormatException("the received snapshot is not the announced one at " + Zxid.toString(base));
         }
         return tree;
     }
@@ -238,8 +238,8 @@ final class SnapshotDownload {
             tree = tree.apply(proposal.zxid(), TxnFormat.decode(proposal.txn())).tree();
         }
         if (tree.zxid() != now.start.zxid()) {
-            throw new FormatException("transactions up to " + Zxid.toString(now.start.zxid()) + " were announced, and "
-                    + Zxid.toString(tree.zxid()) + " is the last");
+            throw new FormatException("transactions up to " + Zxid.toString(now.start.zxid())
+                    + " were announced, but the last one received is " + Zxid.toString(tree.zxid()));
         }
         SnapshotStore.Draft draft = baseDraft;
         if (!now.tail.isEmpty()) {
@@ -281,7 +281,7 @@ final class SnapshotDownload {
 
     /** The link goes too, so that the leader tries again: from the start, since nothing here is to be relied on. */
     private void fail(Throwable problem) {
-        log.error("the snapshot {} could not be received; it is tried again", Zxid.toString(base), problem);
+        log.error("cannot receive snapshot {}; retrying", Zxid.toString(base), problem);
         lock.lock();
         try {
             failed = true;
@@ -304,7 +304,7 @@ final class SnapshotDownload {
                 discardExtra(baseDraft);
             }
         } catch (IOException e) {
-            log.warn("what is left of the snapshot {} could not be deleted", Zxid.toString(base), e);
+            log.warn("cannot delete the partial snapshot {}", Zxid.toString(base), e);
         }
     }
 
@@ -329,7 +329,7 @@ final class SnapshotDownload {
         public int read(byte[] bytes, int from, int length) throws IOException {
             int count = in.read(bytes, from, length);
             if (count < 0) {
-                throw new EOFException("a stream without end has ended");
+                throw new EOFException("unexpected end of the snapshot stream");
             }
             out.write(bytes, from, count);
             return count;

@@ -38,7 +38,7 @@ public final class SnapshotDownloads {
     /** @throws FormatException if none was announced */
     SnapshotDownload current() {
         if (current == null) {
-            throw new FormatException("a part of a snapshot that was not announced");
+            throw new FormatException("received a chunk of an unannounced snapshot");
         }
         return current;
     }

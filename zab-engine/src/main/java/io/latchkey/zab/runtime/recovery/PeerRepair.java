@@ -43,8 +43,8 @@ public final class PeerRepair implements PeerTransport.Listener {
     public PeerRepair(int self, PeerTransport transport, MissingProposals lost, long bytesMax) {
         this.self = self;
         this.transport = transport;
-        request = lost.what() + ". Server " + self + " asks the others for " + names(lost.zxids())
-                + " before it takes part in anything";
+        request = lost.what() + ". Server " + self + " is fetching " + names(lost.zxids())
+                + " from its peers before it rejoins the cluster";
         waitsFor = request;
         left = lost.left();
         search = new ProposalSearch(lost.zxids(), bytesMax);
@@ -77,9 +77,9 @@ public final class PeerRepair implements PeerTransport.Listener {
     private void logServersWithout() {
         List<Integer> now = search.withoutIt();
         if (!now.equals(serversWithout) && !now.isEmpty()) {
-            tell("servers " + now + " don't have " + names(search.missing()) + ", which server " + self
-                    + " has lost. It waits for the others, and for them to serve without it. If no server has it, the"
-                    + " ensemble can't go on by itself: restore a backup");
+            tell("servers " + now + " do not have " + names(search.missing()) + ", which server " + self
+                    + " has lost. It is waiting for the remaining servers, or for a quorum to form without it. If no"
+                    + " server has the data, restore a backup");
         }
         serversWithout = now;
     }
@@ -159,7 +159,7 @@ public final class PeerRepair implements PeerTransport.Listener {
             try {
                 read(peer, link, PeerCodec.decode(frame));
             } catch (FormatException e) {
-                log.warn("the link to server {} is reset: it sent what can't be read: {}", peer, e.getMessage());
+                log.warn("resetting the link to server {}: malformed frame: {}", peer, e.getMessage());
                 transport.reset(peer, link);
             }
         });

@@ -87,11 +87,11 @@ public final class ProposalSearch {
         Peer peer = peers.get(id);
         PeerFrame.ProposalsAsked asked = peer == null ? null : peer.asked;
         if (peer == null || asked == null || answer.to() < asked.from() || answer.to() > asked.to()) {
-            throw new FormatException("proposals that nobody has asked for");
+            throw new FormatException("unsolicited proposals");
         }
         for (Proposal proposal : answer.proposals()) {
             if (proposal.zxid() < asked.from() || proposal.zxid() > answer.to()) {
-                throw new FormatException("a proposal that nobody has asked for");
+                throw new FormatException("unsolicited proposal");
             }
             if (missing.remove(proposal.zxid())) {
                 found.add(proposal);

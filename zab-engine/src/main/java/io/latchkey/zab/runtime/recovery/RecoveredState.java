@@ -50,12 +50,12 @@ public record RecoveredState(DurableState disk, DataTree tree) {
             DataTree tree = storage.snapshots().read(zxid, ParallelTreeReader::read);
             if (tree.zxid() != zxid) {
                 throw new Corruption(
-                        "the snapshot " + Zxid.toString(zxid) + " holds the tree at " + Zxid.toString(tree.zxid()));
+                        "snapshot " + Zxid.toString(zxid) + " contains the tree at " + Zxid.toString(tree.zxid()));
             }
             checkAgainstLog(tree, disk.log());
             return tree;
         } catch (FormatException | EOFException e) {
-            throw new Corruption("the snapshot " + Zxid.toString(zxid) + " can't be read: " + e.getMessage(), e);
+            throw new Corruption("cannot read snapshot " + Zxid.toString(zxid) + ": " + e.getMessage(), e);
         }
     }
 
@@ -65,9 +65,9 @@ public record RecoveredState(DurableState disk, DataTree tree) {
             if (log.get(i).zxid() == tree.zxid()) {
                 long expected = TxnFormat.decode(log.get(i).txn()).digest();
                 if (expected != tree.digest()) {
-                    throw new Corruption("the snapshot " + Zxid.toString(tree.zxid()) + " has the digest "
-                            + Long.toHexString(tree.digest()) + ", but the journal says that it is "
-                            + Long.toHexString(expected));
+                    throw new Corruption(
+                            "snapshot " + Zxid.toString(tree.zxid()) + " has digest " + Long.toHexString(tree.digest())
+                                    + ", but the journal expects " + Long.toHexString(expected));
                 }
             }
         }

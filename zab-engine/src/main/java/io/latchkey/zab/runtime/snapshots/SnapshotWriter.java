@@ -41,7 +41,7 @@ public final class SnapshotWriter {
         lock.lock();
         try {
             if (next != null) {
-                throw new IllegalStateException("one snapshot at a time");
+                throw new IllegalStateException("a snapshot is already being written");
             }
             next = tree;
             arrival.signal();
@@ -116,7 +116,7 @@ public final class SnapshotWriter {
         @Override
         public void write(byte[] bytes, int from, int length) throws IOException {
             if (closed) {
-                throw new IOException("the server is being closed");
+                throw new IOException("the server is shutting down");
             }
             out.write(bytes, from, length);
             if (!hurried) {

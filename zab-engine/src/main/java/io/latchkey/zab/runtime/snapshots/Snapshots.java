@@ -96,10 +96,10 @@ public final class Snapshots {
         Throwable failure = outcome.failure();
         if (failure != null) {
             log.error(
-                    "the snapshot at {} failed and is tried again; the journal keeps what it would cover",
+                    "writing the snapshot at {} failed and will be retried; the journal is retained until then",
                     text(outcome),
                     failure);
-            trouble = "snapshots fail, and the journal grows until one succeeds: " + failure;
+            trouble = "snapshots are failing, and the journal grows until one succeeds: " + failure;
             policy.onFailed();
             return;
         }

@@ -35,7 +35,7 @@ class DivergenceTest {
             return loader(zxid).finish(0);
         } catch (IllegalArgumentException e) { // it names the digest that it has computed
             String text = String.valueOf(e.getMessage());
-            return loader(zxid).finish(Long.parseUnsignedLong(text.substring(10, text.indexOf(',')), 16));
+            return loader(zxid).finish(Long.parseUnsignedLong(text.replaceFirst("^the digest is (\\w+),.*", "$1"), 16));
         }
     }
 
@@ -109,7 +109,7 @@ class DivergenceTest {
         storage.disk.snapshots().write(last, out -> TreeFormat.write(strange(last), out));
         storage.disk.close();
         try (SingleServer solo = new SingleServer(SingleServer.CONFIG, storage)) {
-            assertThatThrownBy(solo::start).hasMessageContaining("but the journal says that it is");
+            assertThatThrownBy(solo::start).hasMessageContaining("but the journal expects");
             assertThat(storage.disk.snapshots().list()).containsExactly(last);
         }
     }

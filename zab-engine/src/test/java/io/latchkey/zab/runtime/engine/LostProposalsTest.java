@@ -117,9 +117,9 @@ class LostProposalsTest {
             damage(id, "/w-10");
             ensemble.start(id);
         }
-        awaitWaitsFor(1, "servers [2, 3] don't have proposal 1:11, which server 1 has lost.");
-        awaitWaitsFor(2, "servers [1, 3] don't have proposal 1:11, which server 2 has lost.");
-        awaitWaitsFor(3, "servers [1, 2] don't have proposal 1:11, which server 3 has lost.");
+        awaitWaitsFor(1, "servers [2, 3] do not have proposal 1:11, which server 1 has lost.");
+        awaitWaitsFor(2, "servers [1, 3] do not have proposal 1:11, which server 2 has lost.");
+        awaitWaitsFor(3, "servers [1, 2] do not have proposal 1:11, which server 3 has lost.");
         ensemble.forEach(
                 member -> assertThat(member.server().status().state().serving()).isFalse());
         assertNothingIsSetAside();
@@ -201,7 +201,7 @@ class LostProposalsTest {
         }
         ensemble.start(damaged);
         ensemble.awaitEqualTrees(last.zxid());
-        assertThat(data(damaged).resolve("damaged-1/reason.txt")).content().contains("the journal is damaged");
+        assertThat(data(damaged).resolve("damaged-1/reason.txt")).content().contains("the journal is corrupt");
     }
 
     @Test
@@ -221,7 +221,7 @@ class LostProposalsTest {
         writeAndStopAll();
         damage(1, "/w-10");
         TestEnsemble.Member member = ensemble.start(1);
-        assertThat(member.server().status().waitsFor()).contains("the journal is damaged");
+        assertThat(member.server().status().waitsFor()).contains("the journal is corrupt");
         assertThat(member.recorder().batches()).isEmpty();
         ensemble.stop(1);
         assertThat(member.fatal()).isNotDone();

@@ -218,7 +218,7 @@ final class TestEnsemble implements AutoCloseable {
                 return member;
             }
         }
-        throw new AssertionError("nobody leads");
+        throw new AssertionError("has no leader");
     }
 
     /** One that serves and follows now. */

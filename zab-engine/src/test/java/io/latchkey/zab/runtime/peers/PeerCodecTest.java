@@ -292,10 +292,10 @@ class PeerCodecTest {
     @Test
     void frames_out_of_place_are_refused() {
         assertThatThrownBy(() -> read(List.of(PeerCodec.proposed(new Proposal(1, TXN)))))
-                .hasMessageContaining("no bond");
+                .hasMessageContaining("outside a follower session");
         byte[] answer = PeerCodec.answered(new PeerFrame.ProposalsAnswered(9, true, List.of()));
-        assertThatThrownBy(() -> read(List.of(answer))).hasMessageContaining("has not asked for");
-        assertThatThrownBy(() -> read(List.of(PeerCodec.chunk(TXN)))).hasMessageContaining("no snapshot");
+        assertThatThrownBy(() -> read(List.of(answer))).hasMessageContaining("unsolicited");
+        assertThatThrownBy(() -> read(List.of(PeerCodec.chunk(TXN)))).hasMessageContaining("without a snapshot");
     }
 
     @Test

@@ -19,7 +19,7 @@ class PeerRepairTest {
     private final PeerRepair peerRepair = new PeerRepair(
             1,
             PeerTransport.none(),
-            new MissingProposals(new Corruption("the journal is damaged"), List.of(LOST), List.of()),
+            new MissingProposals(new Corruption("the journal is corrupt"), List.of(LOST), List.of()),
             1_000);
 
     /** Peers may be quicker than the thread that waits for them. */
@@ -27,7 +27,7 @@ class PeerRepairTest {
     void what_has_come_before_anybody_waits_for_it_is_found() {
         Proposal copy = new Proposal(LOST, new byte[] {1, 2, 3});
         peerRepair.onLinkUp(PEER, LINK, PeerTransport.REPAIR_VERSION);
-        assertThat(peerRepair.waitsFor()).contains("asks the others for proposal 1:11");
+        assertThat(peerRepair.waitsFor()).contains("is fetching proposal 1:11");
         peerRepair.onFrame(PEER, LINK, PeerCodec.answered(new PeerFrame.ProposalsAnswered(LOST, false, List.of(copy))));
         assertThat(peerRepair.await()).isEqualTo(ProposalSearch.Outcome.FOUND);
         assertThat(peerRepair.found()).extracting(Proposal::zxid).containsExactly(LOST);
