@@ -4,15 +4,14 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How to wait for a lock, and how to hold it.
+ * Options that control how a lock is awaited and held. Immutable.
  *
- * @param waitAtMost how long to wait for it, from the call; null for as long as it takes
- * @param ownerInfo  what others see of the holder, for instance in {@link DLock#inspect}; null for the client's own
- *                   {@link ClientOptions#owner text}
- * @param maxHold    see {@link #withMaxHold}; null for as long as the session lives
- * @param lockDelay  see {@link #withLockDelay}; zero for none
- * @param revocable  see {@link #withRevocable}
- * @param victim     see {@link #withFailOnDeadlock}
+ * @param waitAtMost the maximum wait, measured from the call, or null to wait indefinitely
+ * @param ownerInfo the owner description shown by {@link DLock#inspect}, or null to use {@link ClientOptions#owner}
+ * @param maxHold the {@link #withMaxHold maximum hold time}, or null to hold the lock for the lifetime of the session
+ * @param lockDelay the {@link #withLockDelay lock-delay}, or zero for none
+ * @param revocable whether other clients can {@link #withRevocable request a release}
+ * @param victim whether the request {@link #withFailOnDeadlock fails on a deadlock}
  */
 public record AcquireOptions(
         @Nullable Duration waitAtMost,
@@ -27,82 +26,83 @@ public record AcquireOptions(
 
     public AcquireOptions {
         if (waitAtMost != null && waitAtMost.isNegative()) {
-            throw new IllegalArgumentException("wait " + waitAtMost + " is negative");
+            throw new IllegalArgumentException("the wait time must not be negative, but is " + waitAtMost);
         }
         if (ownerInfo != null && ownerInfo.length() > OWNER_CHARACTERS_MAX) {
-            throw new IllegalArgumentException("owner info is longer than " + OWNER_CHARACTERS_MAX + " characters");
+            throw new IllegalArgumentException("owner info must not exceed " + OWNER_CHARACTERS_MAX + " characters");
         }
         if (maxHold != null && (maxHold.isZero() || maxHold.isNegative() || maxHold.compareTo(MAX_HOLD_MAX) > 0)) {
-            throw new IllegalArgumentException("max hold " + maxHold + " is not above 0 and up to " + MAX_HOLD_MAX);
+            throw new IllegalArgumentException(
+                    "the maximum hold time must be positive and at most " + MAX_HOLD_MAX + ", but is " + maxHold);
         }
         if (lockDelay.isNegative() || lockDelay.compareTo(LOCK_DELAY_MAX) > 0) {
-            throw new IllegalArgumentException("lock-delay " + lockDelay + " is not 0 to " + LOCK_DELAY_MAX);
+            throw new IllegalArgumentException(
+                    "the lock-delay must be between 0 and " + LOCK_DELAY_MAX + ", but is " + lockDelay);
         }
     }
 
-    /** Waits as long as it takes. */
+    /** Returns options that wait indefinitely. */
     public static AcquireOptions waitForever() {
         return new AcquireOptions(null, null, null, Duration.ZERO, false, false);
     }
 
-    /** Waits that long at most. */
+    /** Returns options with a wait timeout. */
     public static AcquireOptions within(Duration waitAtMost) {
         return new AcquireOptions(waitAtMost, null, null, Duration.ZERO, false, false);
     }
 
-    /** These options, with another limit to the wait; null for none. */
+    /** Returns a copy with the given wait timeout, or with no timeout if it is null. */
     public AcquireOptions withWaitAtMost(@Nullable Duration longest) {
         return new AcquireOptions(longest, ownerInfo, maxHold, lockDelay, revocable, victim);
     }
 
-    /** These options, with another text about the owner. */
+    /** Returns a copy with the given owner description. */
     public AcquireOptions withOwnerInfo(String info) {
         return new AcquireOptions(waitAtMost, info, maxHold, lockDelay, revocable, victim);
     }
 
     /**
-     * These options, with a limit to how long the lock is held. The time counts from the grant, by the local monotonic
-     * clock. When it is over, the lease is invalid, then lost with {@link LossReason#MAX_HOLD}, and the entry leaves
-     * the queue. This library ends the hold, not the servers: a process that is frozen or cut off loses the lock with
-     * its session.
+     * Returns a copy with a maximum hold time, measured from the grant with the local monotonic clock. When it elapses,
+     * the lease becomes invalid, is reported lost with {@link LossReason#MAX_HOLD}, and is released. The client
+     * enforces this limit, so a paused or partitioned process holds the lock until its session expires.
      *
-     * @param longest above 0, up to 3650 days
+     * @param longest a positive duration of at most 3650 days
      */
     public AcquireOptions withMaxHold(Duration longest) {
         return new AcquireOptions(waitAtMost, ownerInfo, longest, lockDelay, revocable, victim);
     }
 
     /**
-     * These options, with a pause after an unclean end: if the session expires while the lock is held, nobody gets the
-     * lock for that time. Meanwhile, what the former holder has sent can arrive or be given up. There is no pause if
-     * the lock is released, if its {@link #withMaxHold time limit} is over, or if the client is closed. The servers
-     * keep the pause, so it holds for every client. It counts from the expiry, by the leader's clock, and begins anew
-     * if the leader changes. During the pause {@link DLock#inspect} shows the holder without a session.
+     * Returns a copy with a lock-delay: if the session expires while the lock is held, the lock is not granted again
+     * for this duration. The delay gives in-flight requests of the previous holder time to complete or time out. It
+     * does not apply if the lock is released, the {@link #withMaxHold maximum hold time} elapses, or the client is
+     * closed.
      *
-     * <p>Only Latchkey's servers can do this, and the client knows them by
-     * {@link ClientOptions.Builder#stockProtocol the extended protocol}. Without that protocol, acquiring fails with
-     * {@link LockUnavailableException}.
+     * <p>The servers enforce the delay for all clients. It is measured from the session expiry with the leader's clock,
+     * and restarts after a leader change. During the delay, {@link DLock#inspect} shows the holder without a session.
      *
-     * @param pause up to 60 s, in ms, rounded up
+     * <p>Requires a Latchkey server. With ZooKeeper or {@link ClientOptions.Builder#stockProtocol}, acquisition fails
+     * with {@link LockUnavailableException}.
+     *
+     * @param pause at most 60 seconds, rounded up to milliseconds
      */
     public AcquireOptions withLockDelay(Duration pause) {
         return new AcquireOptions(waitAtMost, ownerInfo, maxHold, pause, revocable, victim);
     }
 
     /**
-     * These options, with a lock that others may ask back, by {@link DLock#requestRelease} or Curator's
-     * {@code Revoker}. {@link LockLease#onRevoke} tells the holder, who decides. Anybody who may write the entry can
-     * ask.
+     * Returns a copy that lets other clients request a release, with {@link DLock#requestRelease} or Curator's {@code
+     * Revoker}. The holder is notified through {@link LockLease#onRevoke} and decides whether to comply. Any client
+     * with write permission on the queue entry can make the request.
      */
     public AcquireOptions withRevocable(boolean mayBeAskedBack) {
         return new AcquireOptions(waitAtMost, ownerInfo, maxHold, lockDelay, mayBeAskedBack, victim);
     }
 
     /**
-     * These options, with a wait that the servers may end because of a deadlock. A deadlock is a circle of sessions
-     * that wait for each other. If the servers find one and this wait is part of it, the wait fails with a
-     * {@link LockUnavailableException} that names the circle. If several waits of the circle may be ended, only the
-     * newest one fails. Only Latchkey's servers do that; on others the wait goes on.
+     * Returns a copy whose request the servers may cancel to break a deadlock, which is a cycle of sessions that wait
+     * for each other. The request then fails with a {@link LockUnavailableException} that describes the cycle. If
+     * several requests in the cycle allow this, only the newest one fails. Has no effect on ZooKeeper servers.
      */
     public AcquireOptions withFailOnDeadlock(boolean fails) {
         return new AcquireOptions(waitAtMost, ownerInfo, maxHold, lockDelay, revocable, fails);

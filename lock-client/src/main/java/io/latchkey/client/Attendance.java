@@ -6,42 +6,46 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
- * A member's place inside a {@link DDoubleBarrier}. It lasts as long as the client's session. This object is the
- * member, not a thread. Safe for use by several threads.
+ * One member's participation in a {@link DDoubleBarrier}. It lasts as long as the client's session and is not tied to a
+ * thread. Thread-safe.
  */
 public interface Attendance extends AutoCloseable {
 
-    /** Whether the member is surely still inside. Local and cheap. Once false, it stays false. */
+    /**
+     * Returns whether the member is known to be inside the barrier. Does not contact a server. Once false, it stays
+     * false.
+     */
     boolean isValid();
 
     /**
-     * Completes when the place inside is lost: to the others it looks as if it had left. Never after {@link #leave}.
+     * Returns a {@code CompletionStage} that completes if the membership is lost, which other members see as leaving.
+     * It does not complete after {@link #leave}.
      */
     CompletionStage<LossReason> lost();
 
     /**
-     * Calls back exactly once if the place is lost, at once if that has happened already, never after {@link #leave}.
+     * Registers a callback that runs once if the membership is lost, immediately if it is already lost. It is not
+     * invoked after {@link #leave}.
      *
-     * @param callback gets the reason
-     * @param executor where to run it
+     * @param callback receives the reason
+     * @param executor runs the callback
      */
     void onLost(Consumer<LossReason> callback, Executor executor);
 
     /**
-     * Leaves, and waits until all others have left that were inside when this call began. It does not wait for members
-     * that come later. Cancelling the stage's future ends the wait, but this member has left all the same. A second
-     * call returns the result of the first.
+     * Leaves the barrier and waits until all members that were inside at the time of the call have left. Cancelling the
+     * returned future ends the wait, but the member still leaves. Repeated calls return the result of the first.
      *
-     * @return completes with false when the time is over first. Fails with {@link LeaseLostException} if the place had
-     *         been lost, with {@link ServiceUnavailableException} when there is no connection at the end of the wait:
-     *         then the member leaves as soon as a server can be reached, at the latest when the session ends
+     * @return a {@code CompletionStage} that completes with false on timeout. It fails with {@link LeaseLostException}
+     *     if the membership was lost, or with {@link ServiceUnavailableException} if the client is disconnected when
+     *     the wait elapses; the member then leaves when the client reconnects or its session expires.
      */
     CompletionStage<Boolean> leaveAsync(Duration wait);
 
-    /** As {@link #leaveAsync}, but blocks. */
+    /** Blocking form of {@link #leaveAsync}. */
     boolean leave(Duration wait) throws InterruptedException;
 
-    /** Leaves without waiting for anybody; never blocks, never throws, may be repeated. */
+    /** Leaves without waiting for other members. Non-blocking and idempotent; never throws. */
     @Override
     void close();
 }

@@ -6,10 +6,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * An amount of memory or disk, as configuration has it: {@code 512}, {@code 64KB}, {@code 10MB}, {@code 2GB}. A
- * kilobyte has 1,024 bytes here, as it has for Spring Boot and the JVM; {@code KiB} means the same.
+ * A size in bytes, written as {@code 512}, {@code 64KB}, {@code 10MB} or {@code 2GB}. As in Spring Boot and JVM flags,
+ * one KB is 1,024 bytes; {@code KiB} is equivalent.
  *
- * @param bytes not negative
+ * @param bytes the size, which must not be negative
  */
 public record ByteSize(long bytes) implements Comparable<ByteSize> {
     private static final Pattern FORM = Pattern.compile("(\\d{1,19})\\s*(?:([KMGT]?)I?B?)", Pattern.CASE_INSENSITIVE);
@@ -18,25 +18,25 @@ public record ByteSize(long bytes) implements Comparable<ByteSize> {
 
     public ByteSize {
         if (bytes < 0) {
-            throw new IllegalArgumentException(bytes + " bytes are less than none");
+            throw new IllegalArgumentException("a size must not be negative, but is " + bytes + " bytes");
         }
     }
 
     /**
-     * Reads one.
+     * Parses a size.
      *
-     * @throws IllegalArgumentException if it is none, or has more than 2^63 - 1 bytes
+     * @throws IllegalArgumentException if the text is not a size, or exceeds 2^63 - 1 bytes
      */
     public static ByteSize of(String text) {
         Matcher size = FORM.matcher(text.strip());
         if (!size.matches()) {
-            throw new IllegalArgumentException("not a size like 64KB, 10MB or 2GB");
+            throw new IllegalArgumentException("a size must have a form such as 64KB, 10MB or 2GB");
         }
         long unit = 1L << (BITS * UNITS.indexOf(size.group(2).toUpperCase(Locale.ROOT)));
         try {
             return new ByteSize(Math.multiplyExact(Long.parseLong(size.group(1)), unit));
         } catch (ArithmeticException | NumberFormatException e) {
-            throw new IllegalArgumentException("a size of more than 2^63 - 1 bytes", e);
+            throw new IllegalArgumentException("a size must not exceed 2^63 - 1 bytes", e);
         }
     }
 
@@ -45,7 +45,7 @@ public record ByteSize(long bytes) implements Comparable<ByteSize> {
         return Long.compare(bytes, other.bytes);
     }
 
-    /** In the largest unit that leaves no rest, like {@code 10MB}; {@link #of} reads it again. */
+    /** Returns the size in the largest exact unit, such as {@code 10MB}, in a form that {@link #of} accepts. */
     @Override
     public String toString() {
         int unit = bytes == 0 ? 0 : Math.min(UNITS.size() - 1, Long.numberOfTrailingZeros(bytes) / BITS);

@@ -16,30 +16,29 @@ import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a client connects and behaves. Made with {@link #builder}.
+ * Connection and behavior options of a client. Create them with {@link #builder}. Immutable.
  *
- * @param servers        where the servers are
- * @param sessionTimeout how long the servers keep a silent client's locks; they may grant another time. Default 10 s.
- * @param connectTimeout how long {@code connect} waits for the first session. Default 10 s.
- * @param requestTimeout how long a request waits for a connection. Default 10 s.
- * @param lockRoot       the node under which locks live. Default {@code /locks}.
- * @param electionRoot   the node under which elections live. Default {@code /elections}.
- * @param configRoot     the node under which configuration lives. Default {@code /config}.
- * @param stockProtocol  whether to speak ZooKeeper's protocol only, also to servers that know more. Default false.
- * @param owner          what others see of this client as a holder; null for {@code pid@host}
- * @param executor       runs user callbacks and completes futures; null for daemon threads named
- *                       {@code latchkey-callback-N} that exist only while there is work: two, or up to 256 while
- *                       callbacks block
- * @param loop           the event loop to live on; null for one of the client's own
- * @param clock          the source of time; only tests give another than the machine's
- * @param tls            what encrypts the connections; null for clear text
- * @param signIn         who the client is to servers that have users; null for nobody
- * @param application    the program that this client belongs to, for those who look whether a change has arrived; null
- *                       for the owner
- * @param labels         what tells this instance from others, like its zone
- * @param snapshotDir    where configuration is kept for starts without a server; null for nowhere
- * @param failoverFile   configuration that counts whatever the servers say; null for none
- * @param cipher         decrypts values that begin with {@code {cipher}}; null leaves them as they are
+ * @param servers the server addresses and optional chroot
+ * @param sessionTimeout the requested session timeout, which the server may clamp. Default: 10 seconds.
+ * @param connectTimeout the timeout for establishing the first session. Default: 10 seconds.
+ * @param requestTimeout the maximum time that a request waits for a connection. Default: 10 seconds.
+ * @param lockRoot the parent znode of locks. Default: {@code /locks}.
+ * @param electionRoot the parent znode of elections. Default: {@code /elections}.
+ * @param configRoot the parent znode of configuration. Default: {@code /config}.
+ * @param stockProtocol whether to use only the standard ZooKeeper protocol, without Latchkey's extensions. Default:
+ *     false.
+ * @param owner the description of this client as a lock holder, or null for {@code pid@host}
+ * @param executor runs callbacks and completes futures. If null, the client starts daemon threads named {@code
+ *     latchkey-callback-N} on demand: two, or up to 256 while callbacks block.
+ * @param loop the event loop to run on, or null to create one
+ * @param clock the time source, which only tests override
+ * @param tls the TLS context, or null for plaintext connections
+ * @param signIn the credentials, or null to connect unauthenticated
+ * @param application the application name shown in delivery status, or null to use the owner
+ * @param labels the labels of this instance, such as its zone
+ * @param snapshotDir the directory for local configuration snapshots, or null to disable them
+ * @param failoverFile a file whose values override published configuration, or null for none
+ * @param cipher decrypts values that start with {@code {cipher}}, or null to leave them encrypted
  */
 public record ClientOptions(
         ConnectString servers,
@@ -67,17 +66,19 @@ public record ClientOptions(
     public ClientOptions {
         labels = Map.copyOf(labels);
         if (labels.size() > LABELS_MAX) {
-            throw new IllegalArgumentException(labels.size() + " labels; a client has at most " + LABELS_MAX);
+            throw new IllegalArgumentException(
+                    "a client must not have more than " + LABELS_MAX + " labels, but has " + labels.size());
         }
         labels.forEach((name, value) -> {
             if (name.isBlank() || name.length() > LABEL_CHARACTERS_MAX || value.length() > LABEL_CHARACTERS_MAX) {
-                throw new IllegalArgumentException("label '" + name + "' needs a name, and at most "
-                        + LABEL_CHARACTERS_MAX + " characters in name and value");
+                throw new IllegalArgumentException(
+                        "invalid label '" + name + "': the name must not be empty, and name and value must not exceed "
+                                + LABEL_CHARACTERS_MAX + " characters");
             }
         });
     }
 
-    /** Options for a client that says nothing of its application. */
+    /** Creates options without an application name, labels, snapshots, failover file or cipher. */
     public ClientOptions(
             ConnectString servers,
             Duration sessionTimeout,
@@ -115,7 +116,7 @@ public record ClientOptions(
                 null);
     }
 
-    /** Options for a client that connects in clear text and does not sign in. */
+    /** Creates options for an unauthenticated plaintext connection. */
     public ClientOptions(
             ConnectString servers,
             Duration sessionTimeout,
@@ -147,16 +148,16 @@ public record ClientOptions(
     }
 
     /**
-     * Begins with the defaults.
+     * Returns a builder with the default options.
      *
      * @param connectString {@code host:port[,host:port...][/chroot]}
-     * @throws IllegalArgumentException when it is wrong
+     * @throws IllegalArgumentException if the connect string is malformed
      */
     public static Builder builder(String connectString) {
         return new Builder(ConnectString.parse(connectString));
     }
 
-    /** Collects the options. */
+    /** Builder for {@link ClientOptions}. Not thread-safe. */
     public static final class Builder {
         private static final Duration TEN_SECONDS = Duration.ofSeconds(10);
         private static final Duration SESSION_MIN = Duration.ofMillis(100);
@@ -186,68 +187,73 @@ public record ClientOptions(
             this.servers = servers;
         }
 
-        /** How long the servers keep a silent client's locks: 100 ms to 1 h, within what the servers allow. */
+        /**
+         * Sets the session timeout, from 100 ms to 1 hour. If the servers receive no heartbeat for this long, they
+         * release the client's locks. The server clamps the value to its configured range. Default: 10 seconds.
+         */
         public Builder sessionTimeout(Duration timeout) {
             if (timeout.compareTo(SESSION_MIN) < 0 || timeout.compareTo(SESSION_MAX) > 0) {
-                throw new IllegalArgumentException("the session timeout must be from 100 ms to 1 h, not " + timeout);
+                throw new IllegalArgumentException(
+                        "the session timeout must be between 100 ms and 1 h, but is " + timeout);
             }
             this.sessionTimeout = timeout;
             return this;
         }
 
-        /** How long {@code connect} waits for the first session. */
+        /** Sets the timeout for establishing the first session. Default: 10 seconds. */
         public Builder connectTimeout(Duration timeout) {
             this.connectTimeout = positive(timeout);
             return this;
         }
 
-        /** How long a request waits for a connection. */
+        /** Sets the maximum time that a request waits for a connection. Default: 10 seconds. */
         public Builder requestTimeout(Duration timeout) {
             this.requestTimeout = positive(timeout);
             return this;
         }
 
-        /** The node under which locks live. */
+        /** Sets the parent znode of locks. Default: {@code /locks}. */
         public Builder lockRoot(String path) {
             this.lockRoot = ZPath.require(path);
             return this;
         }
 
-        /** The node under which elections live. */
+        /** Sets the parent znode of elections. Default: {@code /elections}. */
         public Builder electionRoot(String path) {
             this.electionRoot = ZPath.require(path);
             return this;
         }
 
-        /** The node under which configuration lives. */
+        /** Sets the parent znode of configuration. Default: {@code /config}. */
         public Builder configRoot(String path) {
             this.configRoot = ZPath.require(path);
             return this;
         }
 
         /**
-         * Speaks ZooKeeper's protocol only. Locks cost more requests then. It helps where something between client and
-         * server refuses requests that it does not know.
+         * Restricts the client to the standard ZooKeeper protocol, for proxies that reject unknown requests. Lock
+         * operations then require more round trips. Default: false.
          */
         public Builder stockProtocol(boolean only) {
             this.stockProtocol = only;
             return this;
         }
 
-        /** What others see of this client as a holder. */
+        /** Sets the description of this client as a lock holder. Default: {@code pid@host}. */
         public Builder owner(String text) {
             this.owner = text;
             return this;
         }
 
-        /** The program that this client belongs to, for those who look whether a change has arrived. */
+        /** Sets the application name shown in delivery status. Default: the owner. */
         public Builder application(String name) {
             this.application = name;
             return this;
         }
 
         /**
-         * Tells this instance from others, like {@code label("zone", "a")}. Changes can be tried on some labels first.
+         * Adds a label to this instance, such as {@code label("zone", "a")}. Gray releases can target instances by
+         * label.
          */
         public Builder label(String name, String value) {
             this.labels.put(name, value);
@@ -255,10 +261,9 @@ public record ClientOptions(
         }
 
         /**
-         * Keeps the keys of each view in a file, so that the application also starts when no server answers: then it
-         * has the values that it had last, see {@link ConfigView#snapshotTime}. Several processes may share the
-         * directory, but not those of applications that use other servers. Values are written as they were published,
-         * so who may read the files sees them.
+         * Stores a snapshot of each view in this directory, so that the application can start with its last known
+         * values while no server is reachable; see {@link ConfigView#snapshotTime}. Processes can share the directory
+         * only if they use the same cluster. Values are stored as published, so restrict access to the files.
          */
         public Builder snapshotDir(Path dir) {
             this.snapshotDir = dir;
@@ -266,8 +271,8 @@ public record ClientOptions(
         }
 
         /**
-         * Values that count whatever the servers say, for emergencies: a file of properties in UTF-8, with names like
-         * {@code orders/pool.max}. It is read when a view is opened, and need not exist. See
+         * Sets an emergency override file: UTF-8 properties with names such as {@code orders/pool.max}, which take
+         * precedence over published values. The file is read when a view is opened and does not have to exist. See
          * {@link ConfigView#overridden}.
          */
         public Builder failoverFile(Path file) {
@@ -276,109 +281,109 @@ public record ClientOptions(
         }
 
         /**
-         * Decrypts values that begin with {@code {cipher}}, also those within documents. Neither the log nor a snapshot
-         * ever has them in clear, and {@link ConfigView#getBytes} returns what was published. Without a cipher they are
-         * texts like others.
+         * Sets the cipher for values that start with {@code {cipher}}, including values inside documents. Decrypted
+         * values are never logged or stored in snapshots, and {@link ConfigView#getBytes} returns the ciphertext.
+         * Without a cipher, these values are returned unchanged.
          */
         public Builder cipher(ConfigCipher cipher) {
             this.cipher = cipher;
             return this;
         }
 
-        /** Runs user callbacks and completes futures. It should not refuse work; the client does not shut it down. */
+        /**
+         * Sets the executor that runs callbacks and completes futures. It should not reject tasks. The client does not
+         * shut it down.
+         */
         public Builder executor(Executor executor) {
             this.executor = executor;
             return this;
         }
 
-        /** The event loop to live on. */
+        /** Sets the event loop that the client runs on. By default, the client creates its own. */
         public Builder loop(NetworkLoop loop) {
             this.loop = loop;
             return this;
         }
 
-        /** The source of time, for tests. */
+        /** Sets the time source, for tests. */
         public Builder clock(MonotonicClock clock) {
             this.clock = clock;
             return this;
         }
 
         /**
-         * Connects by TLS, to servers whose certificates the Java platform trusts. The connect string names the port
-         * for that ({@code client.tlsPort} of the servers, {@code secureClientPort} of ZooKeeper's).
+         * Enables TLS and verifies servers against the JVM truststore. The connect string must use the TLS port ({@code
+         * client.tlsPort}, or {@code secureClientPort} in ZooKeeper).
          */
         public Builder tls() {
             try {
                 return tls(SSLContext.getDefault());
             } catch (NoSuchAlgorithmException e) {
-                throw new IllegalStateException("this Java platform has no TLS", e);
+                throw new IllegalStateException("TLS is not available in this JVM", e);
             }
         }
 
         /**
-         * Connects by TLS, to servers whose certificates one of these authorities has signed.
+         * Enables TLS and verifies servers against the given CA certificates.
          *
-         * @param authorities certificates, usually in PEM
-         * @throws IllegalArgumentException when the file has none; the message says what it has
+         * @param authorities a file with CA certificates, usually in PEM format
+         * @throws IllegalArgumentException if the file contains no certificate
          */
         public Builder tls(Path authorities) {
             return tls(Authorities.trusting(authorities));
         }
 
         /**
-         * Connects by TLS, and signs in with a certificate as the user whom the certificate names. The servers have to
-         * trust the authority that signed it.
+         * Enables mutual TLS and authenticates as the user named in the client certificate. The servers must trust the
+         * CA that issued it.
          *
-         * @param authorities the certificates of the authorities that signed the servers' certificates, in PEM
-         * @param certificate the certificate of this client, in PEM; when the file changes, later connections show
-         *                    the new one
-         * @param key the private key of this certificate, in PEM without a password
-         * @throws IllegalArgumentException when one of the files can't be used; the message says which, and why
+         * @param authorities the CA certificates for verifying servers, in PEM format
+         * @param certificate the client certificate in PEM format; new connections pick up changes to the file
+         * @param key the unencrypted private key in PEM format
+         * @throws IllegalArgumentException if a file is missing or invalid
          */
         public Builder tls(Path authorities, Path certificate, Path key) {
             return tls(Authorities.trusting(authorities, new StoreFile(certificate, key, null)));
         }
 
         /**
-         * The same, with a key that a password protects.
+         * Enables mutual TLS like {@link #tls(Path, Path, Path)}, with a password-protected key.
          *
-         * @param certificate the certificate of this client, in PEM, or with its key in PKCS#12 or JKS
-         * @param key its private key, in PEM; the same file as {@code certificate} if that has both
-         * @param password of the key
-         * @throws IllegalArgumentException when one of the files can't be used; the message says which, and why
+         * @param certificate the client certificate in PEM format, or a PKCS#12 or JKS keystore that also contains the
+         *     key
+         * @param key the private key in PEM format, or the same file as {@code certificate} if that contains both
+         * @param password the password of the key
+         * @throws IllegalArgumentException if a file is missing or invalid
          */
         public Builder tls(Path authorities, Path certificate, Path key, String password) {
             return tls(Authorities.trusting(authorities, new StoreFile(certificate, key, password)));
         }
 
-        /** Connects by TLS with this context. If the context has a certificate for the client, the client shows it. */
+        /** Enables TLS with the given context. If the context has a client certificate, the client presents it. */
         public Builder tls(SSLContext context) {
             this.tls = context;
             return this;
         }
 
-        /** Signs in with a token. */
+        /** Authenticates with an access token. */
         public Builder token(String token) {
             this.signIn = SignIn.token(token);
             return this;
         }
 
-        /** Signs in as a user. */
+        /** Authenticates with a user name and password. */
         public Builder credentials(String user, String password) {
             this.signIn = SignIn.password(user, password);
             return this;
         }
 
-        /**
-         * Signs in as a user that ACLs name by the scheme {@code digest}, or as the super user. ZooKeeper knows this
-         * too.
-         */
+        /** Authenticates with ZooKeeper's {@code digest} scheme, as a user named in ACLs or as the super user. */
         public Builder digest(String user, String password) {
             this.signIn = SignIn.digest(user, password);
             return this;
         }
 
-        /** The options. */
+        /** Builds the options. */
         public ClientOptions build() {
             return new ClientOptions(
                     servers,
@@ -404,7 +409,7 @@ public record ClientOptions(
 
         private static Duration positive(Duration timeout) {
             if (timeout.isNegative() || timeout.isZero()) {
-                throw new IllegalArgumentException("timeout " + timeout + " is not positive");
+                throw new IllegalArgumentException("the timeout must be positive, but is " + timeout);
             }
             return timeout;
         }

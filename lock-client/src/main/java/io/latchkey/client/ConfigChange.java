@@ -3,20 +3,20 @@ package io.latchkey.client;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One key has another value than before.
+ * A change to one key.
  *
- * @param key     relative to the view
- * @param before  the text before; null when there was none
- * @param after   the text now; null when the key is gone, and when its value is not text: then it has a version, and
- *         {@link ConfigView#getBytes} reads it
- * @param version the version of the value now, to be used with {@link ConfigClient#publish(String, String, int)}; -1
- *     when gone
- * @param zxid    the transaction that made the change; of two changes the greater is the later one. -1 when a removal
- *         was noticed only after a time without connection.
+ * @param key the key, relative to the view
+ * @param before the previous value, or null if the key did not exist
+ * @param after the new value. It is null if the key was deleted, or if the value is not text; in that case the change
+ *     has a version, and {@link ConfigView#getBytes} returns the value.
+ * @param version the new version, for use with {@link ConfigClient#publish(String, String, int)}, or -1 if the key was
+ *     deleted
+ * @param zxid the transaction that made the change; later changes have greater zxids. It is -1 for a deletion that was
+ *     detected after reconnecting.
  */
 public record ConfigChange(
         String key, @Nullable String before, @Nullable String after, int version, long zxid) {
-    /** Without the values, which may be secrets. */
+    /** Returns a description that omits the values, because they may be secrets. */
     @Override
     public String toString() {
         return "ConfigChange[key=" + key + ", version=" + version + ", zxid=" + zxid + "]";

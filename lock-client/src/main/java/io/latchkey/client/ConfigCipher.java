@@ -1,17 +1,16 @@
 package io.latchkey.client;
 
 /**
- * Decrypts values that begin with {@code {cipher}}, see {@link ClientOptions.Builder#cipher}. {@link AesCipher} does it
- * with a key that the application has; others may ask whatever keeps the company's keys. Safe for use by several
- * threads.
+ * Decrypts values that start with {@code {cipher}}; see {@link ClientOptions.Builder#cipher}. {@link AesCipher} uses a
+ * local key, and other implementations can use keys from a key management service. Implementations must be thread-safe.
  */
 @FunctionalInterface
 public interface ConfigCipher {
     /**
-     * What the encrypted text stands for. Called on the client's event loop: it must not wait for anything.
+     * Returns the plaintext. Called on the client's event loop, so it must not block.
      *
-     * @param encrypted what follows {@code {cipher}}
-     * @throws IllegalArgumentException if it can't be decrypted; the log and the servers get the message
+     * @param encrypted the text after {@code {cipher}}
+     * @throws IllegalArgumentException if decryption fails; the message is logged and reported to the servers
      */
     String decrypt(String encrypted);
 }

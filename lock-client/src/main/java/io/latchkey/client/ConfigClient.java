@@ -160,7 +160,7 @@ public final class ConfigClient implements AutoCloseable {
      * history.
      *
      * <pre>{@code
-     * PublishOptions options = PublishOptions.ifVersion(7).withAuthor("ann").withComment("Black Friday");
+     * PublishOptions options = PublishOptions.ifVersion(7).withAuthor("deploy-job").withComment("Black Friday");
      * client.publish("orders/pool.max", "30", options);
      * }</pre>
      *
@@ -208,7 +208,7 @@ public final class ConfigClient implements AutoCloseable {
 
     private KeyPath key(String key) {
         if (key.indexOf('/') < 0) {
-            throw new IllegalArgumentException("key '" + key + "' wants a namespace, like orders/" + key);
+            throw new IllegalArgumentException("key '" + key + "' must include a namespace, for example orders/" + key);
         }
         return new KeyPath(core.options().configRoot(), key);
     }

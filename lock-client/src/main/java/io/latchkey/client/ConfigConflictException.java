@@ -2,12 +2,12 @@ package io.latchkey.client;
 
 import java.io.Serial;
 
-/** The key has another version than a conditional change asked for. Read the present value and decide again. */
+/** Thrown when a conditional write finds a different version than expected. Read the current value before retrying. */
 public class ConfigConflictException extends LatchkeyException {
     @Serial
     private static final long serialVersionUID = 1L;
 
-    /** With a message for people. */
+    /** Creates an exception with the given message. */
     public ConfigConflictException(String message) {
         super(message);
     }

@@ -2,24 +2,22 @@ package io.latchkey.client;
 
 import org.jspecify.annotations.Nullable;
 
-/**
- * A key whose value is a whole document, of which an application reads parts. See {@link ConfigView#value(String)}.
- * Safe for use by several threads.
- */
+/** A key whose value is a YAML, JSON or properties document; see {@link ConfigView#value(String)}. Thread-safe. */
 public interface ConfigDocument {
-    /** The key, relative to its view. */
+    /** Returns the key, relative to its view. */
     String key();
 
     /**
-     * A live handle on one place.
+     * Returns a live handle to one entry of the document.
      *
-     * <p>If the document has an error, or what stands there is not of the type, the last good value stays. The log
-     * tells it once, and the servers are told that the key is refused.
+     * <p>If the document cannot be parsed or the entry cannot be converted, the handle keeps the last valid value. The
+     * failure is logged once, and the key is reported as refused.
      *
-     * @param path     like {@code db.pool.max}, or {@code servers[0].host}; "" is the whole document. Names are
-     *                 compared as by {@link ConfigView#bind}
-     * @param type     as for {@link ConfigView#get(String, Class, Object)}, or a record as for {@link ConfigView#bind}
-     * @param fallback what it is while nothing stands there; may be null
+     * @param path for example {@code db.pool.max} or {@code servers[0].host}, or the empty string for the whole
+     *     document. Names are matched as in {@link ConfigView#bind}.
+     * @param type a type supported by {@link ConfigView#get(String, Class, Object)}, or a record as in {@link
+     *     ConfigView#bind}
+     * @param fallback the value while the entry does not exist; may be null
      */
     <T extends @Nullable Object> ConfigValue<T> at(String path, Class<T> type, T fallback);
 }

@@ -1,16 +1,15 @@
 package io.latchkey.client;
 
 /**
- * A key's value as it was last seen.
+ * The last known value of a key, with its version.
  *
- * @param value   the text
- * @param version as the command line, the HTTP API and the UI show it: it grows with each change, and goes on when the
- *                key is deleted and made again. A conditional publish compares it. (On ZooKeeper: the version of the
- *                node.)
- * @param zxid    the transaction that wrote it
+ * @param value the value as text
+ * @param version the version shown by the CLI, HTTP API and UI, and compared by conditional writes. It increases with
+ *     each change and continues if the key is deleted and re-created. On ZooKeeper, it is the znode version.
+ * @param zxid the transaction that wrote the value
  */
 public record ConfigEntry(String value, int version, long zxid) {
-    /** Without the value, which may be a secret. */
+    /** Returns a description that omits the value, because it may be a secret. */
     @Override
     public String toString() {
         return "ConfigEntry[version=" + version + ", zxid=" + zxid + "]";

@@ -2,12 +2,12 @@ package io.latchkey.client;
 
 import java.io.Serial;
 
-/** The value of a configuration key is not of the type that was asked for. */
+/** Thrown when a configuration value cannot be converted to the requested type. */
 public class ConfigFormatException extends LatchkeyException {
     @Serial
     private static final long serialVersionUID = 1L;
 
-    /** With a message for people. */
+    /** Creates an exception with the given message. */
     public ConfigFormatException(String message) {
         super(message);
     }

@@ -1,17 +1,17 @@
 package io.latchkey.client;
 
-/** Is told of changes. */
+/** Receives configuration changes. */
 @FunctionalInterface
 public interface ConfigListener {
     /**
-     * A key has another value; the view shows it already. If this method throws, the exception is logged, and the other
-     * listeners are told all the same.
+     * Invoked after a key has changed; the view already contains the new value. If this method throws, the exception is
+     * logged and other listeners are still invoked.
      */
     void onChange(ConfigChange change);
 
     /**
-     * All values have been read for the first time; called once, before any change. If the listener was given with the
-     * view, servers take the values for applied when it has returned.
+     * Invoked once after the initial load, before any change. If the listener was passed when the view was opened, the
+     * initial values are reported as applied when this method returns.
      */
     default void onReady(ConfigView view) {
         // most want to hear of changes alone

@@ -11,7 +11,7 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Several keys that change together, or not at all. Made by {@link ConfigClient#release}; for one thread.
+ * A set of key changes that are published atomically. Create it with {@link ConfigClient#release}. Not thread-safe.
  *
  * <pre>{@code
  * client.release().put("orders/pool.max", "30").put("orders/pool.min", "5").remove("orders/pool.size")
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ConfigRelease {
     private static final int ANY = -2;
-    /** What a request may have, less what surrounds it. */
+    /** The maximum request size minus protocol overhead. */
     private static final int BYTES_MAX = 1_000_000;
 
     private static final int BYTES_OF_CHANGE = 100;
@@ -36,84 +36,86 @@ public final class ConfigRelease {
     }
 
     /**
-     * Sets a value, whatever it was before.
+     * Sets a value unconditionally.
      *
-     * @param key a namespace and a name, like {@code orders/pool.max}
+     * @param key a namespace and a name, such as {@code orders/pool.max}
      */
     public ConfigRelease put(String key, String value) {
         return change(key, value, ANY);
     }
 
     /**
-     * Sets a value if it still has the version that was seen; otherwise nothing of the release is done.
+     * Sets a value if the key still has the expected version. Otherwise the whole release fails.
      *
-     * @param expectedVersion see {@link ConfigEntry#version}; -1 when the key must not exist
+     * @param expectedVersion a {@link ConfigEntry#version}, or -1 if the key must not exist
      */
     public ConfigRelease put(String key, String value, int expectedVersion) {
         if (expectedVersion < -1) {
-            throw new IllegalArgumentException("version " + expectedVersion + " of " + key + " is below -1");
+            throw new IllegalArgumentException(
+                    "the expected version of " + key + " must be at least -1, but is " + expectedVersion);
         }
         return change(key, value, expectedVersion);
     }
 
-    /** Removes a key if it exists. */
+    /** Deletes a key if it exists. */
     public ConfigRelease remove(String key) {
         return change(key, null, ANY);
     }
 
     /**
-     * Removes a key if it still has the version that was seen; otherwise nothing of the release is done.
+     * Deletes a key if it still has the expected version. Otherwise the whole release fails.
      *
-     * @param expectedVersion see {@link ConfigEntry#version}
+     * @param expectedVersion a {@link ConfigEntry#version}
      */
     public ConfigRelease remove(String key, int expectedVersion) {
         if (expectedVersion < 0) {
-            throw new IllegalArgumentException("version " + expectedVersion + " of " + key + " is negative");
+            throw new IllegalArgumentException(
+                    "the expected version of " + key + " must not be negative, but is " + expectedVersion);
         }
         return change(key, null, expectedVersion);
     }
 
     private ConfigRelease change(String key, @Nullable String value, int expectedVersion) {
         if (key.indexOf('/') < 0) {
-            throw new IllegalArgumentException("key '" + key + "' wants a namespace, like orders/" + key);
+            throw new IllegalArgumentException("key '" + key + "' must include a namespace, for example orders/" + key);
         }
         KeyPath path = new KeyPath(core.options().configRoot(), key);
         byte[] data = value == null ? null : value.getBytes(StandardCharsets.UTF_8);
         if (changes.putIfAbsent(key, new Change(path, data, expectedVersion)) != null) {
-            throw new IllegalArgumentException("key " + key + " is in this release already");
+            throw new IllegalArgumentException("key " + key + " is already part of this release");
         }
         return this;
     }
 
-    /** Who makes the release; otherwise the client's owner, see {@link ClientOptions#owner}. */
+    /** Sets the author. Default: {@link ClientOptions#owner}. */
     public ConfigRelease author(String name) {
         this.author = name;
         return this;
     }
 
-    /** Why; the history of each key shows it. */
+    /** Sets the comment, which appears in the history of each key. */
     public ConfigRelease comment(String reason) {
         this.comment = reason;
         return this;
     }
 
-    /** Only if this lock is still held. The servers check that in the same transaction. */
+    /** Makes the release conditional on a lock still being held. The check and the write are atomic. */
     public ConfigRelease guard(LockGuard held) {
         this.guard = held;
         return this;
     }
 
     /**
-     * Makes the changes.
+     * Publishes the changes.
      *
-     * @return completes with the zxid of the transaction, by which {@code ?at=} of the HTTP API knows this moment; 0 if
-     *     there was nothing to change. Fails with {@link ConfigConflictException}, {@link LeaseLostException}, {@link
-     *     ServiceUnavailableException} or {@link OutcomeUnknownException}
-     * @throws IllegalArgumentException if nothing was put or removed, or more than one request takes
+     * @return a {@code CompletionStage} that completes with the zxid of the transaction, which the HTTP API accepts as
+     *     {@code ?at=}, or with 0 if nothing changed. It fails with {@link ConfigConflictException}, {@link
+     *     LeaseLostException}, {@link ServiceUnavailableException} or {@link OutcomeUnknownException}.
+     * @throws IllegalArgumentException if the release is empty or exceeds the maximum request size
      */
     public CompletionStage<Long> publish() {
         if (changes.isEmpty()) {
-            throw new IllegalArgumentException("the release changes no key");
+            throw new IllegalArgumentException("a release must change at least one key");
         }
         long bytes = 0;
         for (Change change : changes.values()) {
@@ -122,7 +124,7 @@ public final class ConfigRelease {
         }
         if (bytes > BYTES_MAX) {
             throw new IllegalArgumentException("the release of " + changes.size() + " keys has " + bytes
-                    + " bytes, above " + BYTES_MAX + ": publish in several");
+                    + " bytes, which exceeds the limit of " + BYTES_MAX + "; split it into several releases");
         }
         PublishOptions options = new PublishOptions(ANY, guard, author, comment);
         return core.callbacks().publish(ReleaseAttempt.start(core, changes.values(), options));

@@ -3,22 +3,22 @@ package io.latchkey.client;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** A live handle on one key, converted. Reading is a look into memory. Safe for any thread. */
+/** A live handle to the converted value of one key. Reads are served from memory. Thread-safe. */
 public interface ConfigValue<T extends @Nullable Object> {
-    /** The key, relative to its view. */
+    /** Returns the key, relative to its view. */
     String key();
 
     /**
-     * The value now; the default when the key does not exist. A value that cannot be converted is logged once, and the
-     * last good one stays.
+     * Returns the current value, or the fallback if the key does not exist. If a published value cannot be converted,
+     * the failure is logged once and the last valid value is returned.
      */
     T get();
 
     /**
-     * Calls the listener with the old and the new value whenever {@link #get} changes, on the view's executor, one call
-     * at a time.
+     * Registers a listener that receives the old and new value whenever {@link #get} changes. It runs on the view's
+     * executor, one call at a time.
      *
-     * @return closing it ends the calls
+     * @return the registration; close it to remove the listener
      */
     Registration onChange(BiConsumer<T, T> listener);
 }

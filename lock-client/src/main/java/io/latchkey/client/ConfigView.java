@@ -162,7 +162,7 @@ public interface ConfigView extends AutoCloseable {
 
     /** Returns a comma-separated value as a list, converting each element like {@link #get(String, Class, Object)}. */
     default <E> List<E> getList(String key, Class<E> type, List<E> fallback) {
-        throw new UnsupportedOperationException(getClass().getName() + " has no lists");
+        throw new UnsupportedOperationException(getClass().getName() + " does not support lists");
     }
 
     /**
@@ -188,7 +188,7 @@ public interface ConfigView extends AutoCloseable {
      * @throws IllegalStateException if SnakeYAML is required and not on the class path
      */
     default ConfigDocument value(String key) {
-        throw new UnsupportedOperationException(getClass().getName() + " has no documents");
+        throw new UnsupportedOperationException(getClass().getName() + " does not support documents");
     }
 
     /**
@@ -219,7 +219,7 @@ public interface ConfigView extends AutoCloseable {
      * @throws IllegalArgumentException if the record has a component of an unsupported type
      */
     default <T> ConfigValue<T> bind(String prefix, Class<T> type) {
-        throw new UnsupportedOperationException(getClass().getName() + " has no records");
+        throw new UnsupportedOperationException(getClass().getName() + " does not support record binding");
     }
 
     /**

@@ -1,18 +1,15 @@
 package io.latchkey.client;
 
-/** The state of a client's connection to its servers. */
+/** The state of a client's connection to the cluster. */
 public enum ConnectionState {
-    /** No session yet; looking for a server. */
+    /** The client is establishing its first session. */
     CONNECTING,
-    /** A server answers. */
+    /** The client is connected to a server. */
     CONNECTED,
-    /**
-     * The connection is lost. Leases stay valid until the session's deadline; configuration shows the last known
-     * values.
-     */
+    /** The connection is lost. Leases stay valid until the session deadline, and views return the last known values. */
     SUSPENDED,
-    /** The session is over and all its leases are lost. A new session is being opened. */
+    /** The session has expired and all its leases are lost. The client is opening a new session. */
     EXPIRED,
-    /** Closed by the application. */
+    /** The application has closed the client. */
     CLOSED
 }

@@ -4,38 +4,38 @@ import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 
 /**
- * A barrier that is closed as long as its node exists, as Curator's {@code DistributedBarrier}. {@link #set} makes the
- * node. It stays until {@link #remove}, even if all clients are gone. Safe for use by several threads.
+ * A distributed barrier that is closed while its znode exists, like Curator's {@code DistributedBarrier}. {@link #set}
+ * creates the znode, which persists until {@link #remove} even if all clients disconnect. Thread-safe.
  */
 public interface DBarrier {
 
-    /** The name. */
+    /** Returns the name of the barrier. */
     String name();
 
-    /** Closes the barrier; does nothing if it is closed. */
+    /** Closes the barrier. Idempotent. */
     CompletionStage<Void> setAsync();
 
-    /** Opens the barrier and lets all waiting clients through; does nothing if it is open. */
+    /** Opens the barrier and releases all waiting clients. Idempotent. */
     CompletionStage<Void> removeAsync();
 
     /**
-     * Waits until the barrier is open. Cancelling the stage's future ends the wait.
+     * Waits until the barrier is open. Cancelling the returned future ends the wait.
      *
-     * @return completes with false when the time is over first; fails with {@link ServiceUnavailableException} when
-     *         there is no connection then
+     * @return a {@code CompletionStage} that completes with false on timeout, or fails with {@link
+     *     ServiceUnavailableException} if the client is disconnected when the wait elapses
      */
     CompletionStage<Boolean> awaitAsync(Duration wait);
 
     /**
-     * As {@link #setAsync}, but blocks.
+     * Blocking form of {@link #setAsync}.
      *
-     * @throws ServiceUnavailableException when no server answers in time
+     * @throws ServiceUnavailableException if no server responds in time
      */
     void set() throws InterruptedException;
 
-    /** As {@link #removeAsync}, but blocks. */
+    /** Blocking form of {@link #removeAsync}. */
     void remove() throws InterruptedException;
 
-    /** As {@link #awaitAsync}, but blocks. */
+    /** Blocking form of {@link #awaitAsync}. */
     boolean await(Duration wait) throws InterruptedException;
 }

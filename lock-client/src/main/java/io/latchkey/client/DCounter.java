@@ -3,65 +3,61 @@ package io.latchkey.client;
 import java.util.concurrent.CompletionStage;
 
 /**
- * A 64-bit number that everybody shares who uses the same name. It is 0 until somebody changes it. Its node holds it as
- * 8 bytes, high byte first, as Curator's {@code DistributedAtomicLong} does, and stays until {@link #delete}. Safe for
- * use by several threads.
+ * A distributed 64-bit counter, shared by all clients that use the same name. Its initial value is 0. The value is
+ * stored as 8 big-endian bytes, like Curator's {@code DistributedAtomicLong}, and persists until {@link #delete}.
+ * Thread-safe.
  *
- * <p>Each change is done exactly once, even if connections are lost before the answer. Only one case is left open: the
- * session ends too, and later writes of others hide whether the change was done. Then the change fails with
- * {@link OutcomeUnknownException}. Changes that are made through the same object while another one is under way are
- * written together: so keep the object.
+ * <p>Each update is applied exactly once, even if the connection is lost before the response. If the session also
+ * expires and later writes make the result impossible to determine, the update fails with {@link
+ * OutcomeUnknownException}. Concurrent updates through one instance are batched, so reuse the instance.
  */
 public interface DCounter {
 
-    /** The name. */
+    /** Returns the name of the counter. */
     String name();
 
-    /** The value, with all changes that were committed before this call. */
+    /** Reads the value with a linearizable read. */
     CompletionStage<Long> getAsync();
 
     /**
-     * Adds.
+     * Adds to the counter.
      *
-     * @param delta may be negative
-     * @return completes with the sum. If the sum does not fit into 64 bits, it fails with {@link ArithmeticException}
-     *         and changes nothing
+     * @param delta the amount, which may be negative
+     * @return a {@code CompletionStage} that completes with the new value. On overflow, it fails with {@link
+     *     ArithmeticException} and the counter is unchanged.
      */
     CompletionStage<Long> addAsync(long delta);
 
-    /** Sets the value if it is the expected one; completes with true if it was. */
+    /** Sets the value if it equals {@code expected}, and completes with whether it was set. */
     CompletionStage<Boolean> compareAndSetAsync(long expected, long value);
 
-    /**
-     * Removes the node, so the value is 0 again. Don't do this while others count: what they add at that time may be
-     * lost.
-     */
+    /** Deletes the counter's znode, which resets the value to 0. Concurrent updates may be lost. */
     CompletionStage<Void> deleteAsync();
 
     /**
-     * As {@link #getAsync}, but blocks.
+     * Blocking form of {@link #getAsync}.
      *
-     * @throws ServiceUnavailableException when no server answers in time
-     * @throws LatchkeyException           when the node holds something else than a number
+     * @throws ServiceUnavailableException if no server responds in time
+     * @throws LatchkeyException if the znode does not contain a counter value
      */
     long get() throws InterruptedException;
 
     /**
-     * As {@link #addAsync}, but blocks. If the thread is interrupted, the change may have been done or not.
+     * Blocking form of {@link #addAsync}. If the thread is interrupted, the update may still be applied.
      *
-     * @throws ServiceUnavailableException when no server answers in time; nothing was added
-     * @throws OutcomeUnknownException     when the session ended before the answer
+     * @throws ServiceUnavailableException if no server responds in time; the counter is unchanged
+     * @throws OutcomeUnknownException if the session expired before the response arrived
      */
     long add(long delta) throws InterruptedException;
 
-    /** Adds 1, as {@link #add}. */
+    /** Adds 1, like {@link #add}. */
     default long increment() throws InterruptedException {
         return add(1);
     }
 
-    /** As {@link #compareAndSetAsync}, but blocks; errors are those of {@link #add}. */
+    /** Blocking form of {@link #compareAndSetAsync}. Fails like {@link #add}. */
     boolean compareAndSet(long expected, long value) throws InterruptedException;
 
-    /** As {@link #deleteAsync}, but blocks. */
+    /** Blocking form of {@link #deleteAsync}. */
     void delete() throws InterruptedException;
 }

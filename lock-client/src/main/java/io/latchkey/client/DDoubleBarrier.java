@@ -5,32 +5,33 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /**
- * A barrier that members enter together and leave together. Curator's {@code DistributedDoubleBarrier} on the same path
- * is the same barrier. Safe for use by several threads; each call of {@link #enter} is a member of its own.
+ * A distributed barrier that members enter together and leave together. Compatible with Curator's {@code
+ * DistributedDoubleBarrier} on the same path. Each call to {@link #enter} is a separate member. Thread-safe.
  *
- * <p>A member gets in only if enough were there at the same time: at one point of the servers' order there were at
- * least {@link #members} members, this one included, and none of them was giving up or leaving. More may enter: a
- * member that comes while enough others are inside is let in too.
+ * <p>A member enters only if, at one point in the order of transactions, at least {@link #members} members including
+ * itself were present and none of them was withdrawing or leaving. Additional members can enter while that many are
+ * inside.
  */
 public interface DDoubleBarrier {
 
-    /** The name. */
+    /** Returns the name of the barrier. */
     String name();
 
-    /** How many members have to be there before they are let in. */
+    /** Returns the number of members required to enter. */
     int members();
 
     /**
-     * Joins, and waits until enough members are there. Cancelling the stage's future withdraws this member.
+     * Joins the barrier and waits until enough members are present. Cancelling the returned future withdraws this
+     * member.
      *
-     * @param wait how long at most; zero enters only if enough others are there already
-     * @return completes with empty when the time is over first; then nobody counts this member any more. Fails with
-     *         {@link ServiceUnavailableException} when the session expires meanwhile, or when no server answers at the
-     *         end of the wait: then others may have counted this member. They see it leave as soon as a server can be
-     *         reached, at the latest when the session ends
+     * @param wait the timeout; with zero, the member enters only if enough members are already present
+     * @return a {@code CompletionStage} that completes with empty on timeout, after which this member is no longer
+     *     counted. It fails with {@link ServiceUnavailableException} if the session expires, or if no server responds
+     *     when the wait elapses. Other members may then have counted this member, and see it leave when the client
+     *     reconnects or its session expires.
      */
     CompletionStage<Optional<Attendance>> enterAsync(Duration wait);
 
-    /** As {@link #enterAsync}, but blocks. */
+    /** Blocking form of {@link #enterAsync}. */
     Optional<Attendance> enter(Duration wait) throws InterruptedException;
 }

@@ -4,38 +4,39 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 
 /**
- * A group whose members everybody can see. Each member is an ephemeral node, which goes with its client's session. Safe
- * for use by several threads.
+ * A group whose members are visible to all clients. Each member is an ephemeral znode that is deleted when its session
+ * ends. Thread-safe.
  */
 public interface DGroup {
 
-    /** The name. */
+    /** Returns the name of the group. */
     String name();
 
     /**
-     * Joins. When the session expires, the member joins again in the next one, until it leaves.
+     * Joins the group. After a session expiry, the member rejoins automatically until it leaves.
      *
-     * @param data what others see, at most 1,000,000 bytes
-     * @return completes when it is in the group, or fails with {@link ServiceUnavailableException}
+     * @param data the member's data, at most 1,000,000 bytes
+     * @return a {@code CompletionStage} that completes when the member has joined, or fails with {@link
+     *     ServiceUnavailableException}
      */
     CompletionStage<Membership> joinAsync(byte[] data);
 
-    /** As {@link #joinAsync}, but for one session only: when the session expires, the membership ends. */
+    /** Joins like {@link #joinAsync}, but the membership ends when the session expires. */
     CompletionStage<Membership> joinOnceAsync(byte[] data);
 
-    /** As {@link #joinAsync}, but blocks. */
+    /** Blocking form of {@link #joinAsync}. */
     Membership join(byte[] data) throws InterruptedException;
 
-    /** As {@link #joinOnceAsync}, but blocks. */
+    /** Blocking form of {@link #joinOnceAsync}. */
     Membership joinOnce(byte[] data) throws InterruptedException;
 
-    /** A view that follows the members until it is closed. It needs no membership of its own. */
+    /** Opens a view that watches the members until it is closed. The caller does not have to be a member. */
     GroupView members();
 
     /**
-     * A view that also tells a listener of each change.
+     * Opens a view like {@link #members()} that also notifies a listener of each change.
      *
-     * @param listener is called on the executor, one call at a time
+     * @param listener is invoked on the executor, one call at a time
      */
     GroupView members(GroupListener listener, Executor executor);
 }

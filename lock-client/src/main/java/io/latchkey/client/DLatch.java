@@ -4,54 +4,54 @@ import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 
 /**
- * A latch that opens when it has been counted down to 0, and can be set again then. It is open until it is set for the
- * first time. Its node stays until {@link #delete}. Safe for use by several threads.
+ * A distributed count-down latch that opens when its count reaches 0 and can then be set again. It is open until it is
+ * first set, and its znode persists until {@link #delete}. Thread-safe.
  *
- * <p>Each call counts exactly once, as for {@link DCounter}.
+ * <p>Each count-down is applied exactly once, as described for {@link DCounter}.
  */
 public interface DLatch {
 
-    /** The name. */
+    /** Returns the name of the latch. */
     String name();
 
     /**
-     * Sets the count, if it is 0 now.
+     * Sets the count if it is currently 0.
      *
-     * @param count 1 or more
-     * @return completes with whether it was 0
+     * @param count the new count, at least 1
+     * @return a {@code CompletionStage} that completes with whether the count was set
      */
     CompletionStage<Boolean> trySetCountAsync(long count);
 
-    /** Counts down by 1 and completes with what is left; at 0 it does nothing. */
+    /** Decrements the count unless it is 0, and completes with the remaining count. */
     CompletionStage<Long> countDownAsync();
 
-    /** The count that is left, with all changes that were committed before this call. */
+    /** Reads the remaining count with a linearizable read. */
     CompletionStage<Long> getCountAsync();
 
     /**
-     * Waits until the count is 0. The wait ends even if the count is set again at once. Cancelling the stage's future
-     * ends it too.
+     * Waits until the count reaches 0, even if it is set again immediately afterwards. Cancelling the returned future
+     * ends the wait.
      *
-     * @return completes with false when the time is over first; fails with {@link ServiceUnavailableException} when
-     *         there is no connection then
+     * @return a {@code CompletionStage} that completes with false on timeout, or fails with {@link
+     *     ServiceUnavailableException} if the client is disconnected when the wait elapses
      */
     CompletionStage<Boolean> awaitAsync(Duration wait);
 
-    /** Removes the node: the latch is open. */
+    /** Deletes the latch's znode, which opens the latch. */
     CompletionStage<Void> deleteAsync();
 
-    /** As {@link #trySetCountAsync}, but blocks; errors are those of {@link DCounter#add}. */
+    /** Blocking form of {@link #trySetCountAsync}. Fails like {@link DCounter#add}. */
     boolean trySetCount(long count) throws InterruptedException;
 
-    /** As {@link #countDownAsync}, but blocks; errors are those of {@link DCounter#add}. */
+    /** Blocking form of {@link #countDownAsync}. Fails like {@link DCounter#add}. */
     long countDown() throws InterruptedException;
 
-    /** As {@link #getCountAsync}, but blocks; errors are those of {@link DCounter#get}. */
+    /** Blocking form of {@link #getCountAsync}. Fails like {@link DCounter#get}. */
     long getCount() throws InterruptedException;
 
-    /** As {@link #awaitAsync}, but blocks. */
+    /** Blocking form of {@link #awaitAsync}. */
     boolean await(Duration wait) throws InterruptedException;
 
-    /** As {@link #deleteAsync}, but blocks. */
+    /** Blocking form of {@link #deleteAsync}. */
     void delete() throws InterruptedException;
 }

@@ -64,7 +64,7 @@ public interface DLock {
      * Acquires the lock without blocking. Cancelling the returned future, or failing it as {@code orTimeout} does,
      * removes the request from the queue and releases a lock that was granted concurrently.
      *
-     * @return a stage that completes on the client's executor. It fails with {@link LockUnavailableException}, or with
+     * @return a {@code CompletionStage} that completes on the client's executor. It fails with {@link LockUnavailableException}, or with
      *     {@link java.util.concurrent.TimeoutException} if the wait elapses.
      */
     CompletionStage<LockLease> acquireAsync(AcquireOptions options);
@@ -83,7 +83,7 @@ public interface DLock {
      * Requests that the holder release the lock; see {@link AcquireOptions#withRevocable}. The holder decides whether
      * to comply. A Curator holder notices the request only if it called {@code makeRevocable}.
      *
-     * @return a stage that completes with true if a holder was notified, or with false if the lock is free or its
+     * @return a {@code CompletionStage} that completes with true if a holder was notified, or with false if the lock is free or its
      *     holder uses this library and is not revocable. It fails with {@link ServiceUnavailableException}.
      */
     CompletionStage<Boolean> requestReleaseAsync();
@@ -127,6 +127,6 @@ public interface DLock {
      * @throws UnsupportedOperationException if a third-party implementation does not override this method
      */
     default DLock throughOutages() {
-        throw new UnsupportedOperationException(getClass() + " does not wait through outages");
+        throw new UnsupportedOperationException(getClass() + " does not support throughOutages");
     }
 }

@@ -28,7 +28,7 @@ public interface DReadWriteLock {
      *
      * @param writer a valid lease of this {@link #writeLock} that is not {@link LockLease#reenter shared}. It becomes
      *     invalid immediately, even if the downgrade fails.
-     * @return a stage that completes with the read lease on the client's executor; cancelling or failing it releases
+     * @return a {@code CompletionStage} that completes with the read lease on the client's executor; cancelling or failing it releases
      *     the lease. It fails with {@link LeaseLostException} if the lock is lost concurrently, or with
      *     {@link ServiceUnavailableException} if the servers reject the request; nothing is held in either case.
      * @throws IllegalArgumentException if the lease is not a write lease of this lock

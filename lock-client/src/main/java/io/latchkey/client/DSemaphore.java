@@ -5,128 +5,127 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /**
- * A number of permits shared by everybody who uses the same name, granted in the order of asking. A client that asks
- * for several permits waits at the head of the queue until enough are free, and nobody overtakes it. Safe for use by
- * several threads; no thread waits inside the library.
+ * A distributed semaphore that is shared by all clients that use the same name. Permits are granted in FIFO order: a
+ * request for several permits waits at the head of the queue until enough are available, and later requests do not
+ * overtake it. Thread-safe. Waiting occupies no library thread.
  *
- * <p>The servers keep the number of permits, and anybody may change it at any time. When it rises, those who wait can
- * have the new permits at once; when it falls, holders keep what they have. Curator's {@code InterProcessSemaphoreV2}
- * on the same path uses the same queue; its users have to give it {@code new SharedCount(client, path + "/max", n)}.
+ * <p>The servers store the number of permits, and any client can change it. Raising it grants the new permits
+ * immediately; lowering it does not affect current holders. Curator's {@code InterProcessSemaphoreV2} shares the queue
+ * on the same path if it is created with {@code new SharedCount(client, path + "/max", n)}.
  *
- * <p>A lease holds all the permits that were asked for and gives them back together. Its token is the transaction that
- * granted it; since several leases are valid at a time, a resource that refuses smaller tokens would refuse earlier
- * holders whose leases are still valid.
+ * <p>A lease holds all requested permits, from 1 to 128, and releases them together. Its token is the transaction that
+ * granted it. Do not use it for fencing: several leases are valid at the same time, so a resource that rejects lower
+ * tokens would reject valid holders.
  *
- * <p>Blocking methods must not be called on the client's event loop. The number of permits asked for is 1 to 128.
+ * <p>Blocking methods must not be called on the client's event loop.
  */
 public interface DSemaphore {
 
-    /** The name. */
+    /** Returns the name of the semaphore. */
     String name();
 
     /**
-     * Waits for one permit as long as it takes, but waits for a connection at most
-     * {@link ClientOptions#requestTimeout}. A place in the queue, once taken, is kept as long as the session lives.
+     * Acquires one permit, blocking until it is granted. A waiter keeps its position while its session is alive.
      *
-     * @throws LockUnavailableException when the permit can't be had, for a reason other than others holding all
-     * @throws InterruptedException     when interrupted; nothing is held
+     * @throws LockUnavailableException if the permit cannot be acquired for a reason other than contention, for example
+     *     because no server is reachable within {@link ClientOptions#requestTimeout}
+     * @throws InterruptedException if the thread is interrupted; nothing is held
      */
     default LockLease acquire() throws InterruptedException {
         return acquire(1);
     }
 
-    /** {@link #acquire()} for several permits. */
+    /** Acquires several permits, like {@link #acquire()}. */
     LockLease acquire(int permits) throws InterruptedException;
 
     /**
-     * Takes a permit if one is free now and nobody waits, and does not join the queue otherwise.
+     * Acquires a permit if one is available and no request is waiting, without joining the queue.
      *
-     * @return empty when there is none
-     * @throws LockUnavailableException when no server answers in time
-     * @throws InterruptedException     when interrupted; nothing is held
+     * @return the lease, or empty if no permit is available
+     * @throws LockUnavailableException if no server responds in time
+     * @throws InterruptedException if the thread is interrupted; nothing is held
      */
     default Optional<LockLease> tryAcquire() throws InterruptedException {
         return tryAcquire(1);
     }
 
-    /** {@link #tryAcquire()} for several permits. */
+    /** Acquires several permits, like {@link #tryAcquire()}. */
     Optional<LockLease> tryAcquire(int permits) throws InterruptedException;
 
     /**
-     * Waits for a permit for some time. Returns in time even if no server answers.
+     * Acquires a permit, waiting at most {@code wait} for other holders. The timeout works as in {@link
+     * DLock#tryAcquire(Duration)}.
      *
-     * @return empty when it was not granted in time
-     * @throws LockUnavailableException when there was no connection at the end of the time, or the session expired
-     * @throws InterruptedException     when interrupted; nothing is held
+     * @return the lease, or empty if the permit was not granted in time
+     * @throws LockUnavailableException if the client is disconnected when the wait elapses, or the session expires
+     * @throws InterruptedException if the thread is interrupted; nothing is held
      */
     default Optional<LockLease> tryAcquire(Duration wait) throws InterruptedException {
         return tryAcquire(1, wait);
     }
 
-    /** {@link #tryAcquire(Duration)} for several permits. */
+    /** Acquires several permits, like {@link #tryAcquire(Duration)}. */
     Optional<LockLease> tryAcquire(int permits, Duration wait) throws InterruptedException;
 
     /**
-     * Waits without blocking a thread. Cancelling the returned stage's future gives up the place in the queue, and
-     * permits that are granted at that very moment.
+     * Acquires permits without blocking. Cancelling the returned future removes the request from the queue and releases
+     * permits that were granted concurrently.
      *
-     * @param options how to wait and to hold; a lock-delay, being revocable, and failing on a deadlock are for locks
-     *                only
-     * @return completes on the client's executor, or fails with {@link LockUnavailableException}, or with
-     *     {@link java.util.concurrent.TimeoutException} when the wait is over
-     * @throws IllegalArgumentException for options that are for locks only
+     * @param options the wait and hold options; lock-delay, revocation and failing on a deadlock are not supported
+     * @return a {@code CompletionStage} that completes on the client's executor. It fails with {@link
+     *     LockUnavailableException}, or with {@link java.util.concurrent.TimeoutException} if the wait elapses.
+     * @throws IllegalArgumentException if an option is not supported by semaphores
      */
     CompletionStage<LockLease> acquireAsync(int permits, AcquireOptions options);
 
-    /** {@link #acquireAsync(int, AcquireOptions)} for one permit. */
+    /** Acquires one permit, like {@link #acquireAsync(int, AcquireOptions)}. */
     default CompletionStage<LockLease> acquireAsync(AcquireOptions options) {
         return acquireAsync(1, options);
     }
 
     /**
-     * How many permits there are, as the connected server knows it. If nobody has set the number, it is the one that
-     * this object was made with.
+     * Reads the total number of permits from the connected server. If it has never been set, the result is the initial
+     * number that this instance was created with.
      */
     CompletionStage<Integer> maxAsync();
 
     /**
-     * As {@link #maxAsync}, but blocks.
+     * Blocking form of {@link #maxAsync}.
      *
-     * @throws ServiceUnavailableException when no server answers in time
+     * @throws ServiceUnavailableException if no server responds in time
      */
     int max() throws InterruptedException;
 
-    /** Changes how many permits there are, for everybody; 0 or more. Completes when the change is done. */
+    /** Sets the total number of permits for all clients. The number must not be negative. */
     CompletionStage<Void> setMaxAsync(int max);
 
     /**
-     * As {@link #setMaxAsync}, but blocks.
+     * Blocking form of {@link #setMaxAsync}.
      *
-     * @throws ServiceUnavailableException when no server answers in time; the change may have happened or not
+     * @throws ServiceUnavailableException if no server responds in time; the change may have been applied
      */
     void setMax(int max) throws InterruptedException;
 
     /**
-     * How many permits are free, as the connected server knows it; below 0 when more are held than there are now. A
-     * Curator client that waits at the head of the queue counts as a holder.
+     * Reads the number of available permits from the connected server. The result is negative if the total was lowered
+     * below the number held. A Curator client at the head of the queue is counted as a holder.
      */
     CompletionStage<Integer> availablePermitsAsync();
 
     /**
-     * As {@link #availablePermitsAsync}, but blocks.
+     * Blocking form of {@link #availablePermitsAsync}.
      *
-     * @throws ServiceUnavailableException when no server answers in time
+     * @throws ServiceUnavailableException if no server responds in time
      */
     int availablePermits() throws InterruptedException;
 
     /**
-     * The same semaphore for those who wait through outages. Where waiting fails because no server answers or the
-     * session ends, this asks again, as long as there is time. The place in the queue is a new one then, at its end. It
-     * still fails when the servers refuse the sign-in, when a permission is missing, and when the client is closed.
+     * Returns the same semaphore with acquisition methods that retry through outages, like {@link
+     * DLock#throughOutages}.
      *
-     * @throws UnsupportedOperationException if this is not an object of this library and does not know it
+     * @throws UnsupportedOperationException if a third-party implementation does not override this method
      */
     default DSemaphore throughOutages() {
-        throw new UnsupportedOperationException(getClass() + " does not wait through outages");
+        throw new UnsupportedOperationException(getClass() + " does not support throughOutages");
     }
 }

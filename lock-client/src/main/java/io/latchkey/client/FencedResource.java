@@ -3,27 +3,26 @@ package io.latchkey.client;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Guards a resource in the memory of this process against former holders of a lock: it keeps the greatest token that it
- * has seen and refuses smaller ones. Use it where the work is done, not where the lock is taken: in the service that
- * gets requests with tokens from those who hold locks.
+ * Protects an in-memory resource from previous lock holders by recording the highest fencing token and rejecting lower
+ * ones. Use it in the service that owns the resource and receives fencing tokens with its requests.
  *
  * <pre>{@code
  * FencedResource<Ledger> ledger = new FencedResource<>("orders/42", new Ledger());
  * ledger.use(FencingToken.parse(request.header("Fencing-Token")), l -> l.book(amount));
  * }</pre>
  *
- * <p>When the process ends, that token is forgotten. A resource that outlives processes must keep the token where it
- * keeps its data, and change both together, as {@link JdbcFence} does in a database.
+ * <p>The highest token is lost when the process exits. A persistent resource must store the token together with its
+ * data and update both atomically, as {@link JdbcFence} does.
  *
- * <p>Safe for use by several threads; one at a time may use the resource.
+ * <p>Thread-safe. Only one thread at a time uses the resource.
  *
- * @param <R> the resource
+ * @param <R> the type of the resource
  */
 public final class FencedResource<R> {
-    /** What is done with the resource. */
+    /** An operation on the resource. */
     @FunctionalInterface
     public interface Action<R, T, X extends Exception> {
-        /** Uses the resource; nobody else uses it at the same time. */
+        /** Performs the operation with exclusive access to the resource. */
         T apply(R resource) throws X;
     }
 
@@ -32,10 +31,10 @@ public final class FencedResource<R> {
     private FencingToken greatest;
 
     /**
-     * Fences a resource.
+     * Creates a fence for a resource.
      *
-     * @param lock     the lock that its users must hold
-     * @param resource must be used only through this object
+     * @param lock the name of the lock that callers must hold
+     * @param resource the resource, which must be accessed only through this object
      */
     public FencedResource(String lock, R resource) {
         this.resource = resource;
@@ -43,11 +42,11 @@ public final class FencedResource<R> {
     }
 
     /**
-     * Does something with the resource, unless a later holder has used it.
+     * Runs an action on the resource unless a higher fencing token has been seen.
      *
-     * @throws StaleTokenException      when a later holder has; nothing was done
-     * @throws IllegalArgumentException when the token is of another lock
-     * @throws X                        what the action throws; the token counts as seen all the same
+     * @throws StaleTokenException if a higher token has been seen; the action is not run
+     * @throws IllegalArgumentException if the token belongs to another lock
+     * @throws X if the action throws; the token is still recorded
      */
     public <T, X extends Exception> T use(FencingToken token, Action<? super R, T, X> action) throws X {
         alone.lock();
@@ -61,7 +60,7 @@ public final class FencedResource<R> {
 
     private void admit(FencingToken token) {
         if (token.compareTo(greatest) < 0) {
-            throw new StaleTokenException(token, "a holder with token " + greatest + " has already used this resource");
+            throw new StaleTokenException(token, "this resource has already seen fencing token " + greatest);
         }
         greatest = token;
     }

@@ -7,53 +7,52 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Proof of a grant, for a resource that must not listen to a former holder: the resource keeps the greatest token it
- * has seen and refuses smaller ones.
+ * A number that increases with each grant of a lock. A resource protects itself from previous holders by recording the
+ * highest token it has seen and rejecting lower ones.
  *
- * <p>The value is the zxid of the transaction that put the holder's entry into the queue. The queue is granted strictly
- * in that order: an entry is granted only when every earlier one is gone, and the servers put none before it
- * afterwards. So each later grant of the lock carries a greater value. Since zxids number all transactions of the
- * ensemble, this holds across deletion of the lock's node, changes of leader and restarts, and anybody can look it up:
- * it is the entry's zxid of creation as any ZooKeeper client shows it. It stays the same for the whole hold.
+ * <p>The value is the zxid of the transaction that created the holder's queue entry, and is constant for the whole
+ * hold. Entries are granted strictly in that order, so each later grant has a higher value. Because zxids order all
+ * transactions of the cluster, this holds across deletion of the lock's znode, leader changes and restarts. ZooKeeper
+ * clients see the value as the entry's {@code czxid}.
  *
- * @param lock the name of the lock, for an election {@code /elections/} and its name; tokens of different locks say
- *         nothing about one another
- * @param zxid the value, positive
+ * @param lock the name of the lock, or {@code /elections/} followed by the name of an election. Tokens of different
+ *     locks are not comparable.
+ * @param zxid the positive token value
  */
 public record FencingToken(String lock, long zxid) implements Comparable<FencingToken> {
     private static final Pattern HEADER = Pattern.compile("0x([0-9a-f]{1,16});(.+)");
 
     /**
-     * Compares two grants of one lock.
+     * Compares two tokens of the same lock.
      *
-     * @throws IllegalArgumentException when the tokens are of different locks
+     * @throws IllegalArgumentException if the tokens belong to different locks
      */
     @Override
     public int compareTo(FencingToken other) {
         if (!lock.equals(other.lock)) {
             throw new IllegalArgumentException(
-                    "tokens of different locks cannot be compared: " + lock + " and " + other.lock);
+                    "fencing tokens of different locks cannot be compared: " + lock + " and " + other.lock);
         }
         return Long.compare(zxid, other.zxid);
     }
 
     /**
-     * The token as text that fits into a header of a request, like {@code 0x100000002;orders/42}. It is always ASCII:
-     * other letters, spaces and {@code %} in the name are percent-encoded, like {@code %E8%AE%A2}.
+     * Returns the token as an HTTP header value, such as {@code 0x100000002;orders/42}. Non-ASCII characters, spaces
+     * and {@code %} in the name are percent-encoded.
      */
     public String toHeader() {
         return "0x" + Long.toHexString(zxid) + ";" + HeaderText.encode(lock);
     }
 
     /**
-     * Reads {@link #toHeader} back.
+     * Parses the result of {@link #toHeader}.
      *
-     * @throws IllegalArgumentException for anything else
+     * @throws IllegalArgumentException if the text is not a fencing token
      */
     public static FencingToken parse(String header) {
         Matcher parts = HEADER.matcher(header);
         if (!parts.matches()) {
-            throw new IllegalArgumentException("not a fencing token: '" + header + "'");
+            throw new IllegalArgumentException("invalid fencing token: '" + header + "'");
         }
         return new FencingToken(HeaderText.decode(parts.group(2)), Long.parseUnsignedLong(parts.group(1), 16));
     }
@@ -63,10 +62,7 @@ public record FencingToken(String lock, long zxid) implements Comparable<Fencing
         return "0x" + Long.toHexString(zxid) + ";" + lock;
     }
 
-    /**
-     * Text in headers of HTTP. These can carry only visible ASCII, so all other characters, and {@code %}, are
-     * percent-encoded.
-     */
+    /** Percent-encodes {@code %} and all characters other than visible ASCII, which HTTP headers cannot carry. */
     private static final class HeaderText {
         private static final HexFormat HEX = HexFormat.of().withUpperCase();
         private static final int ESCAPED = 3;
@@ -86,8 +82,7 @@ public record FencingToken(String lock, long zxid) implements Comparable<Fencing
         }
 
         /**
-         * A {@code %} without two hexadecimal digits behind it stands for itself, since older clients did not encode
-         *     names.
+         * Keeps a {@code %} that is not followed by two hexadecimal digits, because older clients did not encode names.
          */
         static String decode(String encoded) {
             byte[] bytes = encoded.getBytes(StandardCharsets.UTF_8);

@@ -1,17 +1,16 @@
 package io.latchkey.client;
 
 /**
- * Is told of the members of a group: at first of all that are there, then of each change. If a member changes several
- * times before the listener returns, the listener is told of the last change only. After a loss of connection it is
- * told what has changed meanwhile.
+ * Receives the initial members of a group and then each change. Changes to one member may be coalesced while the
+ * listener is busy. After a reconnect, the listener receives the changes that it missed.
  */
 public interface GroupListener {
-    /** A member has come. */
+    /** Invoked when a member has joined. */
     void onAdded(String id, byte[] data);
 
-    /** A member has other data. */
+    /** Invoked when a member's data has changed. */
     void onUpdated(String id, byte[] data);
 
-    /** A member has gone. */
+    /** Invoked when a member has left. */
     void onRemoved(String id);
 }

@@ -3,22 +3,23 @@ package io.latchkey.client;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 
-/** The members of a group as last seen. Safe for use by several threads. */
+/** The last known members of a group. Thread-safe. */
 public interface GroupView extends AutoCloseable {
 
     /**
-     * The members' data by their ids. Without a connection these are the data that were seen last. Don't change the
-     * arrays.
+     * Returns the data of each member by ID. While disconnected, returns the last known data. Do not modify the arrays.
      */
     Map<String, byte[]> snapshot();
 
-    /** Whether all members were read over the present connection, so that the view follows each change. */
+    /** Returns whether all members have been loaded over the current connection, so that the view is up to date. */
     boolean isLive();
 
-    /** Completes when all has been read for the first time; fails if the client is closed before. */
+    /**
+     * Returns a {@code CompletionStage} that completes after the initial load, or fails if the client is closed first.
+     */
     CompletionStage<Void> ready();
 
-    /** Stops following the members, and stops telling the listener. */
+    /** Stops watching the group and notifying the listener. */
     @Override
     void close();
 }

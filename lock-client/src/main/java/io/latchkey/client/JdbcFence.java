@@ -10,8 +10,8 @@ import java.sql.Statement;
 import java.util.regex.Pattern;
 
 /**
- * Keeps former holders of locks from writing to a database: the greatest token of each lock is a row of a table there.
- * {@link #admit} is the first statement of the transaction that writes:
+ * Protects a database from previous lock holders by storing the highest fencing token of each lock in a table. Call
+ * {@link #admit} first in each transaction that writes:
  *
  * <pre>{@code
  * connection.setAutoCommit(false);
@@ -20,11 +20,12 @@ import java.util.regex.Pattern;
  * connection.commit();
  * }</pre>
  *
- * <p>The row stays locked until the transaction ends, so writes under one lock come one after the other. A write that
- * was admitted is committed before the writes of a later holder, or not at all. The database must compare lock names
- * exactly. Where it ignores upper and lower case, as MySQL does, {@code lock_name} needs a binary collation; otherwise
- * {@code orders} and {@code Orders} refuse each other's holders. Except for {@link #createTable}, only standard SQL is
- * used. Immutable; for any thread.
+ * <p>The token's row stays locked until the transaction ends, so writes under one lock are serialized. An admitted
+ * transaction commits before those of any later holder, or not at all.
+ *
+ * <p>The database must compare lock names exactly. In MySQL and other case-insensitive databases, {@code lock_name}
+ * requires a binary collation; otherwise {@code orders} and {@code Orders} reject each other's holders. Except for
+ * {@link #createTable}, only standard SQL is used. Immutable and thread-safe.
  */
 public final class JdbcFence {
     private static final String DEFAULT_TABLE = "latchkey_fence";
@@ -33,28 +34,28 @@ public final class JdbcFence {
 
     private final String table;
 
-    /** A fence in the table {@code latchkey_fence}. */
+    /** Creates a fence that uses the table {@code latchkey_fence}. */
     public JdbcFence() {
         this(DEFAULT_TABLE);
     }
 
     /**
-     * A fence in another table.
+     * Creates a fence that uses the given table.
      *
-     * @param table its name, perhaps with a schema's before it; letters, digits and underscores
-     * @throws IllegalArgumentException for any other name
+     * @param table a name of letters, digits and underscores, optionally qualified by a schema
+     * @throws IllegalArgumentException if the name is invalid
      */
     public JdbcFence(String table) {
         if (!TABLE.matcher(table).matches()) {
-            throw new IllegalArgumentException(
-                    "'" + table + "' is no name for a table: letters, digits and underscores, and perhaps a schema");
+            throw new IllegalArgumentException("invalid table name '" + table
+                    + "': must consist of letters, digits and underscores, optionally qualified by a schema");
         }
         this.table = table;
     }
 
     /**
-     * Makes the table if it is not there: {@code lock_name VARCHAR(512) PRIMARY KEY, token BIGINT NOT NULL}. For
-     * applications that don't make their tables by migrations.
+     * Creates the table if it does not exist: {@code lock_name VARCHAR(512) PRIMARY KEY, token BIGINT NOT NULL}.
+     * Intended for applications that do not use schema migrations.
      */
     public void createTable(Connection connection) throws SQLException {
         try (Statement create = connection.createStatement()) {
@@ -64,21 +65,20 @@ public final class JdbcFence {
     }
 
     /**
-     * Lets the transaction go on only if no later holder was admitted. If another transaction that admits a holder of
-     * this lock is under way, this call waits for its end.
+     * Admits the transaction unless a higher token has been admitted. Blocks while another transaction that has
+     * admitted a token of this lock is in progress.
      *
-     * @param connection in a transaction; all that it writes after this call is fenced
-     * @throws StaleTokenException   when a later holder was admitted; then the caller has to roll back
-     * @throws IllegalStateException when the connection commits each statement by itself, so that nothing would be
-     *                               fenced
+     * @param connection a connection in a transaction; all its writes after this call are fenced
+     * @throws StaleTokenException if a higher token has been admitted; the caller must roll back
+     * @throws IllegalStateException if the connection is in auto-commit mode
      */
     public void admit(Connection connection, FencingToken token) throws SQLException {
         if (connection.getAutoCommit()) {
-            throw new IllegalStateException("a fence needs a transaction: call setAutoCommit(false) first");
+            throw new IllegalStateException("fencing requires a transaction; call setAutoCommit(false) first");
         }
         if (!advance(connection, token) && !begin(connection, token) && !advance(connection, token)) {
             throw new StaleTokenException(
-                    token, "a holder with token " + known(connection, token) + " has already used this resource");
+                    token, "this resource has already seen fencing token " + known(connection, token));
         }
     }
 
@@ -92,9 +92,7 @@ public final class JdbcFence {
         }
     }
 
-    /**
-     * Makes the row for the first holder of the lock; false if the row exists, perhaps made by somebody else just now.
-     */
+    /** Inserts the row for the first holder of a lock. Returns false if it exists, possibly inserted concurrently. */
     private boolean begin(Connection connection, FencingToken token) throws SQLException {
         Savepoint before = connection.setSavepoint(); // some databases give up a transaction in which an insert failed
         try (PreparedStatement insert =

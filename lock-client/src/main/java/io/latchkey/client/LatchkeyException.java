@@ -3,17 +3,17 @@ package io.latchkey.client;
 import java.io.Serial;
 import org.jspecify.annotations.Nullable;
 
-/** What this library throws. Unchecked, since most code can only let it pass. */
+/** Base class of the unchecked exceptions that this library throws. */
 public class LatchkeyException extends RuntimeException {
     @Serial
     private static final long serialVersionUID = 1L;
 
-    /** With a message for people. */
+    /** Creates an exception with the given message. */
     public LatchkeyException(String message) {
         super(message);
     }
 
-    /** With a message for people and a cause. */
+    /** Creates an exception with the given message and cause. */
     public LatchkeyException(String message, @Nullable Throwable cause) {
         super(message, cause);
     }

@@ -47,7 +47,7 @@ public interface LeaderElection extends AutoCloseable {
      * Campaigns for one term. Cancelling the returned future withdraws the candidate. The library cannot interrupt
      * work that is started this way; stop it in {@link Leadership#onLost}.
      *
-     * @return a stage that completes when elected, or fails with {@link LockUnavailableException}
+     * @return a {@code CompletionStage} that completes when elected, or fails with {@link LockUnavailableException}
      * @throws IllegalStateException if this candidate is already taking part or is closed
      */
     CompletionStage<Leadership> campaign();
@@ -89,7 +89,7 @@ public interface LeaderElection extends AutoCloseable {
      * Like {@link #close}, and reports when leadership has been given up. Do not block on the result in this
      * candidate's own listener: the listener cannot return while it waits, so leadership is given up immediately.
      *
-     * @return a stage that completes immediately if this candidate does not lead, otherwise like
+     * @return a {@code CompletionStage} that completes immediately if this candidate does not lead, otherwise like
      *     {@link Leadership#resign}
      * @throws UnsupportedOperationException if a third-party implementation does not override this method
      */
@@ -116,6 +116,6 @@ public interface LeaderElection extends AutoCloseable {
      * @throws UnsupportedOperationException if a third-party implementation does not override this method
      */
     default LeaderElection throughOutages() {
-        throw new UnsupportedOperationException(getClass() + " does not wait through outages");
+        throw new UnsupportedOperationException(getClass() + " does not support throughOutages");
     }
 }

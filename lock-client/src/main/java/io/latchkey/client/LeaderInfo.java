@@ -6,14 +6,14 @@ import java.util.Arrays;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Who leads. */
+/** The current leader of an election. Immutable. */
 public final class LeaderInfo {
     private final String owner;
     private final FencingToken epoch;
     private final Instant since;
     private final byte @Nullable [] value;
 
-    /** As told by the servers. */
+    /** Creates the description from a server response. */
     public LeaderInfo(String owner, FencingToken epoch, Instant since, byte @Nullable [] value) {
         this.owner = owner;
         this.epoch = epoch;
@@ -21,22 +21,22 @@ public final class LeaderInfo {
         this.value = value == null ? null : value.clone();
     }
 
-    /** What the leader's client says about itself. */
+    /** Returns the owner description reported by the leader's client. */
     public String owner() {
         return owner;
     }
 
-    /** The token of its term. */
+    /** Returns the fencing token of the leadership term. */
     public FencingToken epoch() {
         return epoch;
     }
 
-    /** When it joined the queue, by the servers' wall clock. */
+    /** Returns the time at which the leader joined the election, from the servers' wall clock. */
     public Instant since() {
         return since;
     }
 
-    /** What it has proclaimed in this term, see {@link Leadership#proclaim}; null if nothing. */
+    /** Returns the value {@link Leadership#proclaim proclaimed} in this term, or null if there is none. */
     public byte @Nullable [] value() {
         return value == null ? null : value.clone();
     }

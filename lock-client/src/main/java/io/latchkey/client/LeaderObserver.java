@@ -2,12 +2,14 @@ package io.latchkey.client;
 
 import java.util.Optional;
 
-/** Is told who leads. It need not be a candidate. */
+/** Receives the leader of an election. An observer does not have to be a candidate. */
 @FunctionalInterface
 public interface LeaderObserver {
     /**
-     * Somebody else leads, nobody does any more, or the leader has proclaimed something. Called at the beginning too.
-     * If there are several changes before this method returns, it is called for the last one only.
+     * Invoked with the initial leader, and whenever the leader or its proclaimed value changes. Changes may be
+     * coalesced while this method runs.
+     *
+     * @param leader the current leader, or empty if there is none
      */
     void onLeader(Optional<LeaderInfo> leader);
 }

@@ -34,7 +34,7 @@ public interface Leadership extends AutoCloseable {
      * replaces the previous one and disappears when the term ends.
      *
      * @param value at most 1,000,000 bytes
-     * @return a stage that completes when the value is stored. It fails with {@link LeaseLostException} if the term
+     * @return a {@code CompletionStage} that completes when the value is stored. It fails with {@link LeaseLostException} if the term
      *     has ended, or with {@link ServiceUnavailableException}.
      */
     CompletionStage<Void> proclaim(byte[] value);
@@ -46,7 +46,7 @@ public interface Leadership extends AutoCloseable {
      * <p>A listener that resigns on its own thread is not interrupted before the stop timeout, and leadership passes
      * on when it returns. If it blocks on the result instead, leadership passes on immediately.
      *
-     * @return a stage that completes like {@link LockLease#releaseAsync}
+     * @return a {@code CompletionStage} that completes like {@link LockLease#releaseAsync}
      */
     CompletionStage<Boolean> resign();
 

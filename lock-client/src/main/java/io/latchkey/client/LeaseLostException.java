@@ -2,12 +2,15 @@ package io.latchkey.client;
 
 import java.io.Serial;
 
-/** The lease is no longer held. Somebody else may have what it protected: stop, and don't try to repair anything. */
+/**
+ * Thrown when a lease is no longer held. Another client may hold the lock, so stop modifying the protected resource,
+ * including for cleanup.
+ */
 public class LeaseLostException extends LatchkeyException {
     @Serial
     private static final long serialVersionUID = 1L;
 
-    /** With a message for people. */
+    /** Creates an exception with the given message. */
     public LeaseLostException(String message) {
         super(message);
     }

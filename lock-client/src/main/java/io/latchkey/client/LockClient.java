@@ -11,13 +11,13 @@ import io.latchkey.client.internal.session.ClientCore;
 import io.latchkey.client.internal.session.ProtocolOffer;
 import io.latchkey.client.internal.watch.NodeWatches;
 import io.latchkey.client.internal.watch.TreeWatches;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Locks and elections. One client is enough for a whole application: it keeps one connection and one session, and any
- * number of locks. If there are several servers, it looks for the leader, because the leader decides about all locks;
- * but it works with any server. Safe for use by several threads.
+ * Entry point for distributed locks, leader election and other coordination primitives. Thread-safe.
  *
  * <pre>{@code
  * try (LockClient client = LockClient.connect("localhost:2181");
@@ -25,6 +25,9 @@ import java.util.concurrent.CompletionStage;
  *     store.write(order, lease.token());
  * }
  * }</pre>
+ *
+ * <p>Use one client per application: it has one connection and one session, and supports any number of locks. It
+ * prefers a connection to the cluster leader, which orders all lock requests, but works with any server.
  */
 public final class LockClient implements AutoCloseable {
     final ClientCore core;
@@ -45,69 +48,69 @@ public final class LockClient implements AutoCloseable {
     }
 
     /**
-     * Connects with the defaults.
+     * Connects with default options, blocking until a session is established.
      *
      * @param connectString {@code host:port[,host:port...][/chroot]}
-     * @throws IllegalArgumentException    when the connect string is wrong
-     * @throws ServiceUnavailableException when no server opens a session within 10 s
+     * @throws IllegalArgumentException if the connect string is malformed
+     * @throws ServiceUnavailableException if no session is established within 10 seconds
      */
     public static LockClient connect(String connectString) {
         return connect(ClientOptions.builder(connectString).build());
     }
 
     /**
-     * Connects.
+     * Connects, blocking until a session is established.
      *
-     * @throws ServiceUnavailableException when no server opens a session in time
+     * @throws ServiceUnavailableException if no session is established within {@link ClientOptions#connectTimeout}
      */
     public static LockClient connect(ClientOptions options) {
         return new LockClient(ClientCore.open(options, ProtocolOffer.LEADER));
     }
 
     /**
-     * Connects without blocking a thread.
+     * Connects like {@link #connect(ClientOptions)}, without blocking.
      *
-     * @return completes on the client's executor, or fails with {@link ServiceUnavailableException} when no server
-     *         opens a session in time
+     * @return a {@code CompletionStage} that completes on the client's executor with the client, or fails with {@link
+     *     ServiceUnavailableException}
      */
     public static CompletionStage<LockClient> connectAsync(ClientOptions options) {
         return ClientCore.openAsync(options, ProtocolOffer.LEADER, false).thenApply(LockClient::new);
     }
 
     /**
-     * A lock by its name, made when first asked for and gone when nobody wants it.
+     * Returns the exclusive lock with the given name. Its znode is created on first use and deleted when it is unused.
      *
-     * @param name 1 to 512 characters; a {@code /} makes levels, as in {@code orders/42}
+     * @param name 1 to 512 characters; {@code /} separates segments, as in {@code orders/42}
      */
     public DLock lock(String name) {
         return locks.lock(name);
     }
 
     /**
-     * A semaphore by its name. Don't give its names to locks: the semaphore {@code pool} uses the queue of the lock
-     * {@code pool/locks}.
+     * Returns the semaphore with the given name. The semaphore {@code pool} uses the queue of the lock {@code
+     * pool/locks}, so do not use its name as a prefix of lock names.
      *
-     * @param name       1 to 500 characters; a {@code /} makes levels
-     * @param initialMax how many permits there are as long as nobody has {@link DSemaphore#setMax set} the number; 0 or
-     *                   more. All clients should give the same
+     * @param name 1 to 500 characters; {@code /} separates segments
+     * @param initialMax the number of permits until it is {@link DSemaphore#setMax set}. It must not be negative and
+     *     should be the same in all clients.
      */
     public DSemaphore semaphore(String name, int initialMax) {
         return locks.semaphore(name, initialMax);
     }
 
     /**
-     * A lock for readers and writers by its name. It uses the same queue as the {@link #lock} of that name.
+     * Returns the read-write lock with the given name. It shares its queue with the {@link #lock} of that name.
      *
-     * @param name as for {@link #lock}
+     * @param name a name as for {@link #lock}
      */
     public DReadWriteLock readWriteLock(String name) {
         return locks.readWriteLock(name);
     }
 
     /**
-     * Several locks, taken together or not at all.
+     * Returns a lock that acquires several locks atomically.
      *
-     * @param names of 1 to 128 different {@link #lock}s
+     * @param names 1 to 128 distinct {@link #lock} names
      */
     public MultiLock all(String... names) {
         return locks.all(List.of(names));
@@ -123,45 +126,52 @@ public final class LockClient implements AutoCloseable {
         return new LeaderLatch(election(name), core.callbacks());
     }
 
-    /** A counter by its name; names are as for locks, but separate from them. */
+    /** Returns the counter with the given name. Names follow the rules for locks, in a separate namespace. */
     public DCounter counter(String name) {
         return counts.counter(name);
     }
 
-    /** A count-down latch by its name; names are as for locks, but separate from them. */
+    /** Returns the count-down latch with the given name. Names follow the rules for locks, in a separate namespace. */
     public DLatch latch(String name) {
         return counts.latch(name);
     }
 
-    /** A barrier by its name; names are as for locks, but separate from them. */
+    /** Returns the barrier with the given name. Names follow the rules for locks, in a separate namespace. */
     public DBarrier barrier(String name) {
         return new NodeBarrier(core, watches, name);
     }
 
     /**
-     * A barrier to enter and leave together, by its name; names are as for locks, but separate from them.
+     * Returns the double barrier with the given name. Names follow the rules for locks, in a separate namespace.
      *
-     * @param name    only its first level may be {@code ready}
-     * @param members how many members have to be there before they are let in; 1 to 1,000. All members have to give the
-     *                same
+     * @param name a name in which only the first segment may be {@code ready}
+     * @param members the number of members required to enter, from 1 to 1,000. It must be the same for all members.
      */
     public DDoubleBarrier doubleBarrier(String name, int members) {
         return new NodeDoubleBarrier(core, watches, name, members);
     }
 
-    /** A group by its name; names are as for locks, but separate from them. */
+    /** Returns the group with the given name. Names follow the rules for locks, in a separate namespace. */
     public DGroup group(String name) {
         return new NodeGroup(core, trees, name);
     }
 
-    /** How many locks this client holds and waits for now, and how its other locks and waits ended. Local and cheap. */
+    /** Returns this client's lock statistics. Does not contact a server. */
     public LockUsage usage() {
         return locks.usage();
     }
 
-    /** The state of the connection to the servers. */
+    /** Returns the current connection state. */
     public ConnectionState state() {
         return core.session().state();
+    }
+
+    /**
+     * Returns the session timeout that the server granted, or empty while the client has no session. The server clamps
+     * {@link ClientOptions#sessionTimeout() the requested timeout} to its configured range.
+     */
+    public Optional<Duration> sessionTimeout() {
+        return Optional.ofNullable(core.session().serverSession()).map(open -> Duration.ofMillis(open.timeoutMillis()));
     }
 
     /**

@@ -1,12 +1,13 @@
 package io.latchkey.client;
 
 /**
- * A condition that makes a write happen only while the lock is held: in the same transaction, the servers check that
- * the holder's entry in the queue exists. The entry is deleted when the hold ends, whatever the reason, and no other
- * entry ever gets its name. So no time passes between check and write, as it does with {@link LockLease#isValid}. This
- * works for data on these servers; for data elsewhere, use {@link LockLease#token}.
+ * A precondition that lets a write to Latchkey succeed only while a lock is held. The server checks in the same
+ * transaction that the holder's queue entry exists. The entry is deleted whenever the hold ends and its name is never
+ * reused, so unlike with {@link LockLease#isValid}, the check and the write are atomic. For data stored elsewhere, use
+ * {@link LockLease#token}.
  *
- * <p>{@link ConfigClient} accepts it with a change. With ZooKeeper's own client or Curator, on a connection of its own:
+ * <p>{@link ConfigClient} accepts a guard with each write. With a ZooKeeper or Curator client:
+ *
  * <pre>{@code
  * LockGuard guard = lease.guard();
  * zooKeeper.multi(List.of(
@@ -15,12 +16,12 @@ package io.latchkey.client;
  * }</pre>
  *
  * @param lock the name of the lock or election
- * @param path of the entry, below the chroot of the client that holds the lock
+ * @param path the path of the queue entry, relative to the chroot of the client that holds the lock
  */
 public record LockGuard(String lock, String path) {
     private static final int ANY = -1;
 
-    /** The version to check for: any, since the entry's data says nothing about the hold. */
+    /** Returns the version to check, which is -1 (any) because the entry's data does not affect the hold. */
     public int version() {
         return ANY;
     }

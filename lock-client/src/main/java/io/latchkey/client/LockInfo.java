@@ -5,23 +5,23 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Who holds a lock and who waits, at one moment.
+ * A snapshot of the holders and waiters of a lock.
  *
- * @param lock  the name of the lock
- * @param queue everybody in the order in which they get the lock. The first one holds it; if that is a reader, the
- *              readers right behind it hold it too. At most the first 1,000 are described.
- * @param size  the whole length of the queue
+ * @param lock the name of the lock
+ * @param queue the first 1,000 entries in grant order. The first entry holds the lock; if it is a reader, the readers
+ *     directly after it also hold the lock.
+ * @param size the total length of the queue
  */
 public record LockInfo(String lock, List<Entry> queue, int size) {
 
     /**
-     * One place in the queue.
+     * An entry in the queue.
      *
-     * @param owner     what the owner said about itself
-     * @param token     the token it holds or will hold
-     * @param since     when it joined the queue, by the leader's wall clock
-     * @param sessionId the session on the server; 0 while a {@link AcquireOptions#withLockDelay lock-delay} keeps the
-     *                  place of a holder whose session has expired
+     * @param owner the owner description reported by the client
+     * @param token the fencing token that the entry holds or will hold
+     * @param since the time at which it joined the queue, from the leader's wall clock
+     * @param sessionId the session ID, or 0 during the {@link AcquireOptions#withLockDelay lock-delay} of an expired
+     *     holder
      */
     public record Entry(String owner, FencingToken token, Instant since, long sessionId) {}
 
@@ -29,7 +29,7 @@ public record LockInfo(String lock, List<Entry> queue, int size) {
         queue = List.copyOf(queue);
     }
 
-    /** Who holds it, if anybody. */
+    /** Returns the first holder, or empty if the lock is free. */
     public Optional<Entry> holder() {
         return queue.stream().findFirst();
     }

@@ -39,7 +39,7 @@ public interface LockLease extends AutoCloseable {
     /**
      * Checks with a linearizable read that the lock is still held.
      *
-     * @return a stage that fails with {@link LeaseLostException} if the lock is not held, or with
+     * @return a {@code CompletionStage} that fails with {@link LeaseLostException} if the lock is not held, or with
      *     {@link ServiceUnavailableException} if no server responds
      */
     CompletionStage<Void> verify();
@@ -78,7 +78,7 @@ public interface LockLease extends AutoCloseable {
      * Releases the lock without blocking. The lease is invalid immediately, and the client retries until a server
      * confirms the release or the session ends. Repeated calls return the result of the first.
      *
-     * @return a stage that completes on confirmation: with true if the lock was held until now, with false if it had
+     * @return a {@code CompletionStage} that completes on confirmation: with true if the lock was held until now, with false if it had
      *     been lost. It fails with {@link ServiceUnavailableException} if the servers reject the release, for example
      *     because a permission is missing; the lock then stays unavailable to other clients while the client retries.
      */

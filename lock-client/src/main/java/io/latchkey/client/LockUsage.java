@@ -4,26 +4,26 @@ import java.time.Duration;
 import java.util.Map;
 
 /**
- * What a client does with locks and semaphores, in numbers; elections are not among them.
+ * Statistics of a client's locks and semaphores, excluding elections. Totals are counted since the client was opened.
  *
- * @param held    how many it holds now; locks that were taken together count one by one, permits that were taken
- *                together count as one
- * @param waiting how many it waits for now
- * @param granted how often it got what it had waited for, since it was opened
- * @param waited  how long it had waited for these, all together
- * @param lost    how often it lost a lock or permits, since it was opened, by reason
+ * @param held the number currently held. Each lock of a multi-lock is counted, and permits acquired together count as
+ *     one.
+ * @param waiting the number of waiting requests
+ * @param granted the total number of grants
+ * @param waited the total wait time of these grants
+ * @param lost the total number of lost leases, by reason
  */
 public record LockUsage(int held, int waiting, long granted, Duration waited, Map<LossReason, Long> lost) {
     public LockUsage {
         lost = Map.copyOf(lost);
     }
 
-    /** Of a client that has done nothing yet. */
+    /** Returns the statistics of an unused client. */
     public static LockUsage none() {
         return new LockUsage(0, 0, 0, Duration.ZERO, Map.of());
     }
 
-    /** How often the client lost a lock or permits for that reason. */
+    /** Returns the number of leases lost for the given reason. */
     public long lost(LossReason reason) {
         return lost.getOrDefault(reason, 0L);
     }

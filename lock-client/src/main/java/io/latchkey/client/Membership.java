@@ -4,40 +4,41 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
-/** A place in a group. Safe for use by several threads. */
+/** A membership in a {@link DGroup}. Thread-safe. */
 public interface Membership extends AutoCloseable {
 
     /** The state of a membership. */
     enum State {
-        /** In the group, as far as is known. */
+        /** The member is in the group, as far as the client can determine. */
         JOINED,
-        /** Its session has expired, and the member joins again with the same id. */
+        /** The session has expired, and the member is rejoining with the same ID. */
         REJOINING,
-        /** The membership is over: the member has left, or was lost and does not come back. */
+        /** The member has left, or was lost and does not rejoin. */
         LEFT
     }
 
-    /** The member's id, which is random and differs from all others. */
+    /** Returns the member's unique, random ID. */
     String id();
 
-    /** The state of this membership. */
+    /** Returns the current state. */
     State state();
 
     /**
-     * Replaces the data that others see. The member also uses them when it joins again.
+     * Replaces the member's data. The new data is also used when the member rejoins.
      *
      * @param data at most 1,000,000 bytes
-     * @return completes when it is done, or fails with {@link ServiceUnavailableException}
+     * @return a {@code CompletionStage} that completes when the data is stored, or fails with {@link
+     *     ServiceUnavailableException}
      */
     CompletionStage<Void> setData(byte[] data);
 
-    /** Calls back with each new state, one call at a time, in order. */
+    /** Registers a callback that receives each state change in order, one call at a time. */
     void onState(Consumer<State> callback, Executor executor);
 
-    /** Leaves; completes when the servers have confirmed, or the session is over. May be repeated. */
+    /** Leaves the group. Completes when a server confirms or the session ends. Idempotent. */
     CompletionStage<Void> leave();
 
-    /** {@link #leave} without waiting. */
+    /** Calls {@link #leave} without waiting for the result. */
     @Override
     void close();
 }

@@ -61,7 +61,7 @@ public interface MultiLease extends AutoCloseable {
     /**
      * Releases all locks in one transaction, without blocking. Otherwise like {@link LockLease#releaseAsync}.
      *
-     * @return a stage that completes on confirmation, with true if all locks were held until now
+     * @return a {@code CompletionStage} that completes on confirmation, with true if all locks were held until now
      */
     CompletionStage<Boolean> releaseAsync();
 

@@ -6,64 +6,63 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Several locks, taken together or not at all. Each is the {@link LockClient#lock} of its name, fair among all who want
- * it. Safe for use by several threads.
+ * Several locks that are acquired atomically. Each is the ordinary fair {@link LockClient#lock} of that name.
+ * Thread-safe.
  *
- * <p>An attempt gets its places in all queues in one transaction. So of two attempts one is before the other in
- * <em>every</em> queue that both are in, and no two of them ever wait for each other, in whatever order they name the
- * locks. A client that takes the same locks one by one can still cause a deadlock with them.
+ * <p>A request joins all queues in one transaction, so two requests have the same order in <em>every</em> queue that
+ * they share. Multi-locks therefore cannot deadlock with each other, regardless of the order of their names. A client
+ * that acquires the same locks one at a time can still deadlock with them.
  *
- * <p>While one of the locks is held by others, those that are granted already stay reserved.
+ * <p>While a request waits for one lock, the locks that it has already been granted stay reserved.
  */
 public interface MultiLock {
 
-    /** The names, as they were given. */
+    /** Returns the lock names in the order in which they were given. */
     List<String> names();
 
     /**
-     * Waits for all locks as long as it takes, but waits for a connection at most {@link ClientOptions#requestTimeout}.
-     * Places in the queues, once taken, are kept as long as the session lives.
+     * Acquires all locks, blocking until they are granted. A waiter keeps its positions while its session is alive.
      *
-     * @throws LockUnavailableException when the locks can't be had, for a reason other than somebody holding one
-     * @throws InterruptedException     when interrupted; all queue entries are withdrawn
+     * @throws LockUnavailableException if the locks cannot be acquired for a reason other than contention, for example
+     *     because no server is reachable within {@link ClientOptions#requestTimeout}
+     * @throws InterruptedException if the thread is interrupted; the request leaves all queues
      */
     MultiLease acquire() throws InterruptedException;
 
     /**
-     * Takes all locks if all are free now, and joins no queue otherwise.
+     * Acquires all locks if all are free, without joining any queue.
      *
-     * @return empty when somebody holds one
-     * @throws LockUnavailableException when no server answers in time
-     * @throws InterruptedException     when interrupted; nothing is held
+     * @return the lease, or empty if any lock is held
+     * @throws LockUnavailableException if no server responds in time
+     * @throws InterruptedException if the thread is interrupted; nothing is held
      */
     Optional<MultiLease> tryAcquire() throws InterruptedException;
 
     /**
-     * Waits for all locks for some time in all. Returns in time even if no server answers.
+     * Acquires all locks, waiting at most {@code wait} in total. The timeout works as in {@link
+     * DLock#tryAcquire(Duration)}.
      *
-     * @return empty when not all were granted in time; then none is held
-     * @throws LockUnavailableException when there was no connection at the end of the time, or the session expired
-     * @throws InterruptedException     when interrupted; all queue entries are withdrawn
+     * @return the lease, or empty if not all locks were granted in time; none is held in that case
+     * @throws LockUnavailableException if the client is disconnected when the wait elapses, or the session expires
+     * @throws InterruptedException if the thread is interrupted; the request leaves all queues
      */
     Optional<MultiLease> tryAcquire(Duration wait) throws InterruptedException;
 
     /**
-     * Waits without blocking a thread, as {@link DLock#acquireAsync} does.
+     * Acquires all locks without blocking, like {@link DLock#acquireAsync}.
      *
-     * @param options for each of the locks; none may be {@link AcquireOptions#withRevocable revocable}
-     * @return completes on the client's executor, or fails with {@link LockUnavailableException}, or with
-     *     {@link java.util.concurrent.TimeoutException} when the wait is over
+     * @param options the options for each lock, which must not be {@link AcquireOptions#withRevocable revocable}
+     * @return a {@code CompletionStage} that completes on the client's executor. It fails with {@link
+     *     LockUnavailableException}, or with {@link java.util.concurrent.TimeoutException} if the wait elapses.
      */
     CompletionStage<MultiLease> acquireAsync(AcquireOptions options);
 
     /**
-     * The same locks for those who wait through outages. Where waiting fails because no server answers or the session
-     * ends, this asks again, as long as there is time. The place in the queue is a new one then, at its end. It still
-     * fails when the servers refuse the sign-in, when a permission is missing, and when the client is closed.
+     * Returns the same locks with acquisition methods that retry through outages, like {@link DLock#throughOutages}.
      *
-     * @throws UnsupportedOperationException if this is not an object of this library and does not know it
+     * @throws UnsupportedOperationException if a third-party implementation does not override this method
      */
     default MultiLock throughOutages() {
-        throw new UnsupportedOperationException(getClass() + " does not wait through outages");
+        throw new UnsupportedOperationException(getClass() + " does not support throughOutages");
     }
 }

@@ -3,14 +3,14 @@ package io.latchkey.client;
 import java.io.Serial;
 
 /**
- * A change was sent and the connection went before the answer: it may or may not have happened.
- * Read before writing again.
+ * Thrown when the connection is lost after a write was sent, so the write may have been applied. Read the current state
+ * before retrying.
  */
 public class OutcomeUnknownException extends LatchkeyException {
     @Serial
     private static final long serialVersionUID = 1L;
 
-    /** With a message for people. */
+    /** Creates an exception with the given message. */
     public OutcomeUnknownException(String message) {
         super(message);
     }

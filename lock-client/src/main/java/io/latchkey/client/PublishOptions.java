@@ -3,13 +3,13 @@ package io.latchkey.client;
 import org.jspecify.annotations.Nullable;
 
 /**
- * On what condition a configuration key is changed, and what its history says of it. Begin with {@link #always}, {@link
- * #ifVersion} or {@link #ifAbsent}.
+ * The precondition, author and comment of a configuration write. Start with {@link #always}, {@link #ifVersion} or
+ * {@link #ifAbsent}. Immutable.
  *
- * @param expectedVersion see {@link ConfigEntry#version}; -1 when the key must not exist, -2 for any version or none
- * @param guard           of a lock that must still be held, see {@link LockLease#guard}; null for none
- * @param author          who makes the change; null for the client's owner, see {@link ClientOptions#owner}
- * @param comment         why; "" for nothing
+ * @param expectedVersion a {@link ConfigEntry#version}, -1 if the key must not exist, or -2 for no version check
+ * @param guard the {@link LockLease#guard guard} of a lock that must still be held, or null for none
+ * @param author the author, or null to use {@link ClientOptions#owner}
+ * @param comment the comment, or the empty string for none
  */
 public record PublishOptions(
         int expectedVersion,
@@ -21,45 +21,43 @@ public record PublishOptions(
 
     public PublishOptions {
         if (expectedVersion < ANY) {
-            throw new IllegalArgumentException("version " + expectedVersion + " is below -2");
+            throw new IllegalArgumentException("the expected version must be at least -2, but is " + expectedVersion);
         }
     }
 
-    /** Whatever the key was before. */
+    /** Returns options for an unconditional write. */
     public static PublishOptions always() {
         return new PublishOptions(ANY, null, null, "");
     }
 
     /**
-     * If the key still has the version that was seen.
+     * Returns options for a write that requires the given current version.
      *
-     * @throws IllegalArgumentException for a negative one
+     * @throws IllegalArgumentException if the version is negative
      */
     public static PublishOptions ifVersion(int version) {
         if (version < 0) {
-            throw new IllegalArgumentException("version " + version + " is negative");
+            throw new IllegalArgumentException("the expected version must not be negative, but is " + version);
         }
         return new PublishOptions(version, null, null, "");
     }
 
-    /** If there is no such key. */
+    /** Returns options for a write that requires that the key does not exist. */
     public static PublishOptions ifAbsent() {
         return new PublishOptions(ABSENT, null, null, "");
     }
 
-    /**
-     * These options, and the condition that this lock is still held. The servers check that in the same transaction.
-     */
+    /** Returns a copy that also requires that a lock is still held. The check and the write are atomic. */
     public PublishOptions withGuard(LockGuard held) {
         return new PublishOptions(expectedVersion, held, author, comment);
     }
 
-    /** These options, with the name of who makes the change. */
+    /** Returns a copy with the given author. */
     public PublishOptions withAuthor(String name) {
         return new PublishOptions(expectedVersion, guard, name, comment);
     }
 
-    /** These options, with the reason of the change. */
+    /** Returns a copy with the given comment. */
     public PublishOptions withComment(String reason) {
         return new PublishOptions(expectedVersion, guard, author, reason);
     }

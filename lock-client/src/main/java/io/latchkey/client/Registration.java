@@ -1,9 +1,9 @@
 package io.latchkey.client;
 
-/** A listener's place in a list; closing it takes the listener out. */
+/** A registered listener. Close the registration to remove the listener. */
 @FunctionalInterface
 public interface Registration extends AutoCloseable {
-    /** Takes the listener out; may be repeated. */
+    /** Removes the listener. Idempotent. */
     @Override
     void close();
 }

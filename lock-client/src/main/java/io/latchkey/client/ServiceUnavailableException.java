@@ -3,14 +3,14 @@ package io.latchkey.client;
 import java.io.Serial;
 
 /**
- * No server could be reached in time, or the session ended before the answer came.
- * Nothing is held or changed by the call, and trying again is safe.
+ * Thrown when no server is reachable within the timeout, or the session expires before the response arrives. Unless the
+ * method documents otherwise, the call has acquired and changed nothing and is safe to retry.
  */
 public class ServiceUnavailableException extends LatchkeyException {
     @Serial
     private static final long serialVersionUID = 1L;
 
-    /** With a message for people. */
+    /** Creates an exception with the given message. */
     public ServiceUnavailableException(String message) {
         super(message);
     }

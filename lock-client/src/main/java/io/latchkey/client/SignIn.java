@@ -3,8 +3,8 @@ package io.latchkey.client;
 import java.nio.charset.StandardCharsets;
 
 /**
- * What a client shows to servers that have users, or whose znodes have ACLs. Made with {@link #token},
- * {@link #password} or {@link #digest}.
+ * Credentials for authenticating to the servers. Create them with {@link #token}, {@link #password} or {@link #digest}.
+ * Immutable.
  */
 public final class SignIn {
     private static final String USERS = "latchkey";
@@ -19,32 +19,32 @@ public final class SignIn {
     }
 
     /**
-     * A token, as {@code latchkey tokens create} has printed it.
+     * Returns credentials for an access token printed by {@code latchkey tokens create}.
      *
-     * @throws IllegalArgumentException if the text can't be a token
+     * @throws IllegalArgumentException if the text is not an access token
      */
     public static SignIn token(String text) {
         String token = text.strip();
         if (!token.startsWith("lk_")) {
-            throw new IllegalArgumentException("a token begins with lk_");
+            throw new IllegalArgumentException("an access token must start with lk_");
         }
         return new SignIn(USERS, token);
     }
 
     /**
-     * A user of the servers.
+     * Returns credentials for a Latchkey user.
      *
-     * @throws IllegalArgumentException if the name has a colon
+     * @throws IllegalArgumentException if the user name is empty or contains a colon
      */
     public static SignIn password(String user, String password) {
         return new SignIn(USERS, pair(user, password));
     }
 
     /**
-     * A user that ACLs name by the scheme {@code digest}, or the super user. ZooKeeper's clients call this
-     * {@code addauth digest}.
+     * Returns credentials for ZooKeeper's {@code digest} scheme ({@code addauth digest}), for a user named in ACLs or
+     * the super user.
      *
-     * @throws IllegalArgumentException if the name has a colon
+     * @throws IllegalArgumentException if the user name is empty or contains a colon
      */
     public static SignIn digest(String user, String password) {
         return new SignIn(DIGEST, pair(user, password));
@@ -52,25 +52,25 @@ public final class SignIn {
 
     private static String pair(String user, String password) {
         if (user.isEmpty() || user.indexOf(':') >= 0) {
-            throw new IllegalArgumentException("a user's name is not empty and has no colon");
+            throw new IllegalArgumentException("a user name must not be empty or contain a colon");
         }
         return user + ":" + password;
     }
 
-    /** The scheme, which tells the servers how to read {@link #proof}. */
+    /** Returns the authentication scheme, which determines how the servers interpret {@link #proof}. */
     public String scheme() {
         return scheme;
     }
 
-    /** What goes over the wire. */
+    /** Returns the bytes that are sent to the server. */
     public byte[] proof() {
         return proof.getBytes(StandardCharsets.UTF_8);
     }
 
-    /** Without the secret. */
+    /** Returns a description that omits the secret. */
     @Override
     public String toString() {
         int end = proof.startsWith("lk_") ? proof.indexOf('_', 3) : proof.indexOf(':');
-        return end < 0 ? "a sign-in" : proof.substring(0, end);
+        return end < 0 ? "credentials" : proof.substring(0, end);
     }
 }

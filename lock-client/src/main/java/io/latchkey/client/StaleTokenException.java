@@ -3,16 +3,16 @@ package io.latchkey.client;
 import java.io.Serial;
 
 /**
- * A fenced resource has seen a later holder of the lock than the one that asks now. The one that asks has lost the
- * lock, perhaps without knowing, and must not write any more.
+ * Thrown when a fenced resource has seen a higher fencing token. The caller has lost the lock, possibly without having
+ * been notified yet, and must stop writing.
  */
 public class StaleTokenException extends LatchkeyException {
     @Serial
     private static final long serialVersionUID = 1L;
 
-    /** Names the token that was refused, and what the resource knows of later holders. */
+    /** Creates an exception with the rejected token and a description of the higher token. */
     public StaleTokenException(FencingToken refused, String known) {
-        super("refused a write with token " + refused + ": " + known
-                + "; the lock was lost, stop and acquire it again");
+        super("rejected a write with stale fencing token " + refused + ": " + known
+                + ". The lock was lost; stop writing and acquire it again");
     }
 }

@@ -40,7 +40,7 @@ public record ViewOptions(
      * A value changes when a key that it references changes. Encrypted values are never searched for placeholders.
      *
      * <p>A backslash escapes a placeholder: {@code \${user}} yields {@code ${user}}. Directly before a placeholder, two
-     * backslashes yield one: {@code DOMAIN\\${user}} yields {@code DOMAIN\ann}. Other backslashes are unchanged.
+     * backslashes yield one: {@code DOMAIN\\${user}} yields {@code DOMAIN\admin}. Other backslashes are unchanged.
      *
      * <p>Reading a value throws {@link ConfigFormatException} if a placeholder has neither a key nor a default, or if
      * the references form a cycle.

@@ -1,6 +1,6 @@
 /**
- * Locks with fencing tokens, leader election and live configuration for applications. Start at
- * {@link io.latchkey.client.LockClient} or {@link io.latchkey.client.ConfigClient}.
+ * Distributed locks with fencing tokens, leader election and dynamic configuration. The entry points are {@link
+ * io.latchkey.client.LockClient} and {@link io.latchkey.client.ConfigClient}.
  */
 @NullMarked
 package io.latchkey.client;

@@ -42,7 +42,7 @@ class CipherTest {
         Path file = Files.writeString(dir.resolve("key"), OTHER_KEY + "\n" + KEY + "\n");
         assertThat(AesCipher.of(file).decrypt(body)).as("an older key").isEqualTo(WORD);
         assertThat(AesCipher.of(file)).hasToString("AesCipher[2 keys]");
-        assertThatThrownBy(() -> AesCipher.of(OTHER_KEY).decrypt(body)).hasMessageContaining("another key");
+        assertThatThrownBy(() -> AesCipher.of(OTHER_KEY).decrypt(body)).hasMessageContaining("a different key");
         assertThatThrownBy(() -> cipher.decrypt("AAAA")).hasMessageContaining("too short");
         assertThatThrownBy(() -> cipher.decrypt("?")).hasMessageContaining("Base64");
         assertThatThrownBy(() -> AesCipher.of("c2hvcnQ=")).hasMessageContaining("5 bytes");
@@ -74,7 +74,7 @@ class CipherTest {
             assertThat(login.get()).isEqualTo(new Login(WORD));
             for (String key : new String[] {"db.password", "url"}) {
                 assertThatThrownBy(() -> view.getInt(key, 0))
-                        .hasMessage("key app/" + key + ": its value is not a whole number of 32 bits");
+                        .hasMessage("key app/" + key + ": the value is not a 32-bit integer");
             }
 
             get(client.publish("app/db.password", cipher.encrypt(WORD + WORD)));
@@ -83,7 +83,7 @@ class CipherTest {
             get(client.publish("app/db.password", AesCipher.of(OTHER_KEY).encrypt(WORD)));
             until(
                     "the key is another",
-                    () -> view.refused().getOrDefault("db.password", "").contains("another key"));
+                    () -> view.refused().getOrDefault("db.password", "").contains("a different key"));
             assertThat(login.get()).isEqualTo(new Login(WORD));
             assertThat(log.messages()).noneMatch(line -> line.contains(WORD));
             Path snapshot = dir.resolve("config%2Fapp.snapshot");

@@ -143,7 +143,7 @@ class ConfigTest {
         assertThat(view.getString("empty", "x")).isEmpty();
         assertThatThrownBy(() -> view.getInt("long", 0))
                 .isInstanceOf(ConfigFormatException.class)
-                .hasMessage("key typed/long: '1234567890123' is not a whole number of 32 bits");
+                .hasMessage("key typed/long: '1234567890123' is not a 32-bit integer");
         assertThatThrownBy(() -> view.getBoolean("day", false)).hasMessageContaining("true or false");
         assertThatThrownBy(() -> view.get("day", Duration.class, Duration.ZERO)).hasMessageContaining("250ms");
     }
@@ -187,8 +187,8 @@ class ConfigTest {
             assertThat(view.getInt("max", 20)).isEqualTo(40);
             assertThat(log.messages())
                     .containsExactly(
-                            "key max of ConfigView[safe, LIVE]: its value can't be read as Integer; keeping the"
-                                    + " last good value");
+                            "key max of ConfigView[safe, LIVE]: the value cannot be converted to Integer; keeping the"
+                                    + " last valid value");
         }
         assertThat(view.getList("ports", Integer.class, List.of(80)))
                 .as("there was no good one")
@@ -218,9 +218,9 @@ class ConfigTest {
         get(client.publish("filled/host", "${url}"));
         until("the circle is seen", () -> !view.refused().isEmpty());
         until("both are refused", () -> view.refused().keySet().equals(Set.of("host", "url")));
-        assertThat(view.refused().get("url")).endsWith("in a circle: url -> host -> url");
+        assertThat(view.refused().get("url")).endsWith("circular placeholders: url -> host -> url");
         assertThat(url.get()).isEqualTo("http://a:81");
-        assertThatThrownBy(() -> view.get("url")).hasMessageStartingWith("key filled/url has placeholders");
+        assertThatThrownBy(() -> view.get("url")).hasMessageStartingWith("key filled/url has circular placeholders");
 
         get(client.remove("filled/host"));
         until("it is gone", () -> view.refused().keySet().equals(Set.of("url")));
@@ -248,12 +248,12 @@ class ConfigTest {
 
         get(client.publish("docs/app.yaml", "db:\n  pool: {max: 40"));
         until("the error is told", () -> view.refused().containsKey("app.yaml"));
-        assertThat(view.refused().get("app.yaml")).startsWith("has an error in line 2");
+        assertThat(view.refused().get("app.yaml")).startsWith("has a syntax error at line 2");
         assertThat(max.get()).isEqualTo(30);
         get(client.publish("docs/app.yaml", "db:\n  pool: {max: many}"));
         until(
                 "another error is told",
-                () -> view.refused().getOrDefault("app.yaml", "").contains("32 bits"));
+                () -> view.refused().getOrDefault("app.yaml", "").contains("32-bit"));
         assertThat(max.get()).isEqualTo(30);
         get(client.publish("docs/app.yaml", "db:\n  pool: {max: 50}"));
         assertThat(take(heard)).isEqualTo(50);
@@ -280,10 +280,10 @@ class ConfigTest {
             assertThat(view.getBytes("b.properties")).contains(german);
             assertThat(log.messages())
                     .containsExactlyInAnyOrder(
-                            "left out: key encoded/b.properties: its value is not text in UTF-8; getBytes reads it, or it"
-                                    + " can be published again in UTF-8",
-                            "left out: key encoded/c.properties: its value is not text in UTF-8; getBytes reads it, or it"
-                                    + " can be published again in UTF-8");
+                            "skipping a key: key encoded/b.properties: the value is not valid UTF-8; read it with getBytes, or"
+                                    + " publish it as UTF-8",
+                            "skipping a key: key encoded/c.properties: the value is not valid UTF-8; read it with getBytes, or"
+                                    + " publish it as UTF-8");
         }
     }
 

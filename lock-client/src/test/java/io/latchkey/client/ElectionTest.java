@@ -515,9 +515,9 @@ class ElectionTest extends OnBench {
             until("it leads", () -> joined.state() == LeaderElection.State.LEADER);
             assertThat(log.messages())
                     .containsExactly(
-                            "not a candidate of captain for now, and tries again:"
-                                    + " lock captain: the server answered NO_AUTH (a permission is missing)",
-                            "a candidate of captain again");
+                            "cannot join election captain; retrying:"
+                                    + " lock captain: the server returned NO_AUTH (permission denied)",
+                            "rejoined election captain");
         }
     }
 

@@ -102,7 +102,7 @@ class HandlesTest extends OnBench {
         lock.readLock().lock();
         assertThatThrownBy(() -> lock.writeLock().lock())
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessageContaining("wait for itself");
+                .hasMessageContaining("self-deadlock");
         assertThatThrownBy(() -> lock.writeLock().tryLock()).isInstanceOf(IllegalStateException.class);
         lock.readLock().unlock();
         assertThatThrownBy(() -> lock.writeLock().tryLock(1, java.util.concurrent.TimeUnit.HOURS))
@@ -162,16 +162,16 @@ class HandlesTest extends OnBench {
         ConfigClient config = ConfigClient.sharing(client);
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> client.lock("/locks/orders"))
-                .withMessage("'/locks/orders' must not begin with /: it is a name below /locks, not a path");
+                .withMessage("'/locks/orders' must not start with /, because it is a name relative to /locks");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> client.counter("/hits"))
-                .withMessageContaining("a name below /locks/_counters");
+                .withMessageContaining("a name relative to /locks/_counters");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> config.view("/orders"))
-                .withMessageContaining("a name below /config");
+                .withMessageContaining("a name relative to /config");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> config.publish("/orders/pool.max", "30"))
-                .withMessageContaining("a name below /config");
+                .withMessageContaining("a name relative to /config");
     }
 
     @Test

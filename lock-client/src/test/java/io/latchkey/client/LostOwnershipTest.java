@@ -34,7 +34,7 @@ class LostOwnershipTest extends OnBench {
         long begun = System.nanoTime();
         assertThatThrownBy(() -> client.lock("door").tryAcquire(Duration.ofMillis(700)))
                 .isInstanceOf(LockUnavailableException.class)
-                .hasMessageContaining("no connection");
+                .hasMessageContaining("timed out while disconnected");
         long tookMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun);
         assertThat(tookMillis).isBetween(700L, TOO_LONG_MILLIS);
     }

@@ -40,6 +40,6 @@ class MissingPermissionTest extends OnBench {
     }
 
     private static void isToldWhy(ThrowingCallable call) {
-        assertThatThrownBy(call).hasMessageEndingWith(": the server answered NO_AUTH (a permission is missing)");
+        assertThatThrownBy(call).hasMessageEndingWith(": the server returned NO_AUTH (permission denied)");
     }
 }

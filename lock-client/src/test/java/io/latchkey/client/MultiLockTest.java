@@ -195,7 +195,7 @@ class MultiLockTest extends OnBench {
         LockClient client = bench.direct();
         assertThatThrownBy(() -> client.all("a", "b", "a"))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("lock a is named twice");
+                .hasMessage("duplicate lock name a");
         assertThatThrownBy(client::all).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> client.all("a", "/b")).isInstanceOf(IllegalArgumentException.class);
         List<String> names = new ArrayList<>();

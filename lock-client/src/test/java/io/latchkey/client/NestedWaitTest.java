@@ -27,7 +27,7 @@ class NestedWaitTest extends OnBench {
         assertThatThrownBy(result::get)
                 .isInstanceOf(ExecutionException.class)
                 .hasCauseInstanceOf(LockUnavailableException.class)
-                .hasMessageContaining("this thread holds it already")
+                .hasMessageContaining("this thread already holds the lock")
                 .hasMessageContaining("NestedWaitTest.java");
     }
 

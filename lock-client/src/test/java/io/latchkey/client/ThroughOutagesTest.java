@@ -72,7 +72,7 @@ class ThroughOutagesTest extends OnBench {
         clock.jump(Duration.ofHours(2)); // the session is over, and the time too
         assertThatThrownBy(() -> get(waiting))
                 .hasCauseInstanceOf(LockUnavailableException.class)
-                .hasMessageContaining("this process stood still for 7200");
+                .hasMessageContaining("this process was paused for 7200");
         assertThat(held.isValid()).isTrue();
     }
 }

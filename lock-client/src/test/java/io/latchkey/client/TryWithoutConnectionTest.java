@@ -19,7 +19,7 @@ class TryWithoutConnectionTest extends OnBench {
         // it would take an hour
         assertThatThrownBy(() -> client.lock("door").tryAcquire())
                 .isInstanceOf(LockUnavailableException.class)
-                .hasMessageContaining("no connection when the time was up")
+                .hasMessageContaining("timed out while disconnected")
                 .hasStackTraceContaining("TryWithoutConnectionTest"); // who has called, not the library's own thread
         bench.proxy.heal();
     }

@@ -106,7 +106,7 @@ class WithoutServerTest {
             assertThat(view.overridden()).containsExactly("max", "new");
             assertThat(log.messages())
                     .containsExactly("orders: the failover file " + file
-                            + " sets [max, new]; what is published for these does not count");
+                            + " overrides [max, new]; published values of these keys are ignored");
             BlockingQueue<String> heard = new LinkedBlockingQueue<>();
             view.onChange(change -> heard.add(change.key()));
             get(client.publish("orders/max", "2"));
@@ -128,7 +128,7 @@ class WithoutServerTest {
             ConfigView view = client.view("orders").ready(Waiting.BOUND);
             assertThat(view.getInt("max", 0)).isEqualTo(1);
             until("it is told", () -> !log.messages().isEmpty());
-            assertThat(log.messages().get(0)).contains(file.toString(), "can't be written");
+            assertThat(log.messages().get(0)).contains(file.toString(), "cannot write");
         }
     }
 }

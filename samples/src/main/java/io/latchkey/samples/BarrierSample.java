@@ -12,11 +12,11 @@ import picocli.CommandLine.Parameters;
 /** Workers stop before their next step while the barrier is closed, as for maintenance. */
 @Command(
         name = "barrier",
-        description = "Work step by step, and pause while a barrier is closed.",
+        description = "Work in steps, and pause while a barrier is closed.",
         footer = {
-            "  latchkey-sample barrier work     in two terminals",
-            "  latchkey-sample barrier close    both pause, and so does whoever begins now.",
-            "  latchkey-sample barrier open     all go on."
+            "  latchkey-sample barrier work     run in two terminals",
+            "  latchkey-sample barrier close    pause both workers and any new worker",
+            "  latchkey-sample barrier open     resume all workers"
         })
 final class BarrierSample extends SampleCommand {
     private static final Duration PATIENCE = Duration.ofSeconds(2);
@@ -27,14 +27,16 @@ final class BarrierSample extends SampleCommand {
         open
     }
 
-    @Parameters(paramLabel = "ROLE", description = "work; close the barrier, until somebody opens it; or open it.")
+    @Parameters(
+            paramLabel = "ROLE",
+            description = "work, close or open. A closed barrier stays closed until it is opened.")
     private Role role = Role.work;
 
     @Option(
             names = "--name",
             paramLabel = "NAME",
             defaultValue = "samples/upkeep",
-            description = "The barrier. Default: ${DEFAULT-VALUE}.")
+            description = "Barrier name. Default: ${DEFAULT-VALUE}.")
     private String name = "";
 
     @Option(
@@ -42,7 +44,7 @@ final class BarrierSample extends SampleCommand {
             paramLabel = "N",
             defaultValue = "30",
             converter = Seconds.class,
-            description = "How many seconds to work, without the pauses. Default: ${DEFAULT-VALUE}.")
+            description = "Number of seconds to work, excluding pauses. Default: ${DEFAULT-VALUE}.")
     private Duration time = Duration.ZERO;
 
     @Override
@@ -78,10 +80,10 @@ final class BarrierSample extends SampleCommand {
             try {
                 open = gate.await(PATIENCE);
                 if (!open) {
-                    System.out.println("closed; waiting ...");
+                    System.out.println("the barrier is closed; waiting ...");
                 }
             } catch (ServiceUnavailableException e) {
-                System.out.println("no server tells whether it is open; waiting ...");
+                System.out.println("no server is reachable; waiting ...");
             }
         }
     }

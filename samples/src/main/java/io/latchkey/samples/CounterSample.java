@@ -12,10 +12,10 @@ import picocli.CommandLine.Option;
 /** Takes numbers from a counter. Nobody else gets the same number. */
 @Command(
         name = "counter",
-        description = "Draw numbers from a counter, one each half second.",
+        description = "Increment a distributed counter twice per second.",
         footer = {
-            "  latchkey-sample counter     in two terminals: each number is drawn once.",
-            "  Stop the server meanwhile and start it again: it goes on, and no number was lost."
+            "  latchkey-sample counter     run in two terminals; each number is returned only once.",
+            "  Restart the server while it runs: counting resumes without losing a number."
         })
 final class CounterSample extends SampleCommand {
     private static final int PAUSE_MILLIS = 500;
@@ -24,7 +24,7 @@ final class CounterSample extends SampleCommand {
             names = "--name",
             paramLabel = "NAME",
             defaultValue = "samples/ticket",
-            description = "The counter. Default: ${DEFAULT-VALUE}.")
+            description = "Counter name. Default: ${DEFAULT-VALUE}.")
     private String name = "";
 
     @Option(
@@ -32,14 +32,14 @@ final class CounterSample extends SampleCommand {
             paramLabel = "N",
             defaultValue = "10",
             converter = Seconds.class,
-            description = "How many seconds to draw, unless it has to wait for servers. Default: ${DEFAULT-VALUE}.")
+            description = "Number of seconds to run, excluding outages. Default: ${DEFAULT-VALUE}.")
     private Duration time = Duration.ZERO;
 
     @Override
     public Integer call() throws InterruptedException {
         try (LockClient client = LockClient.connect(options())) {
             DCounter tickets = client.counter(name);
-            System.out.println("connected; the last number of " + name + " is " + tickets.get());
+            System.out.println("connected; the current value of " + name + " is " + tickets.get());
             for (long drawn = 0; drawn * PAUSE_MILLIS < time.toMillis(); drawn++) {
                 draw(tickets);
                 TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
@@ -52,9 +52,9 @@ final class CounterSample extends SampleCommand {
         try {
             System.out.println("my number: " + tickets.increment());
         } catch (ServiceUnavailableException e) {
-            System.out.println("no number, nothing was counted: " + e.getMessage());
+            System.out.println("increment failed; the counter is unchanged: " + e.getMessage());
         } catch (OutcomeUnknownException e) {
-            System.out.println("no number; one may have been skipped: " + e.getMessage());
+            System.out.println("outcome unknown; a number may have been skipped: " + e.getMessage());
         }
     }
 }

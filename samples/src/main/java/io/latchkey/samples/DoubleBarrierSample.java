@@ -12,10 +12,11 @@ import picocli.CommandLine.Option;
 /** Begins to work when enough others have come, and ends when all of them are done. */
 @Command(
         name = "double-barrier",
-        description = "Begin together with others, and end together.",
+        description = "Start and finish work together with other processes.",
         footer = {
-            "  latchkey-sample double-barrier                 waits for a second one",
-            "  latchkey-sample double-barrier --seconds 10    both begin; the first, done sooner, waits for this one."
+            "  latchkey-sample double-barrier                 waits for a second process",
+            "  latchkey-sample double-barrier --seconds 10    both start; the faster one waits for the other to"
+                    + " finish."
         })
 final class DoubleBarrierSample extends SampleCommand {
     private static final int TIME_IS_UP = 1;
@@ -24,14 +25,15 @@ final class DoubleBarrierSample extends SampleCommand {
             names = "--name",
             paramLabel = "NAME",
             defaultValue = "samples/shift",
-            description = "The barrier. Default: ${DEFAULT-VALUE}.")
+            description = "Barrier name. Default: ${DEFAULT-VALUE}.")
     private String name = "";
 
     @Option(
             names = "--members",
             paramLabel = "N",
             defaultValue = "2",
-            description = "How many it takes to begin; the same for all. Default: ${DEFAULT-VALUE}.")
+            description =
+                    "Number of members required to start; must be the same in all processes. Default: ${DEFAULT-VALUE}.")
     private int members;
 
     @Option(
@@ -39,7 +41,7 @@ final class DoubleBarrierSample extends SampleCommand {
             paramLabel = "N",
             defaultValue = "5",
             converter = Seconds.class,
-            description = "How many seconds to work. Default: ${DEFAULT-VALUE}.")
+            description = "Number of seconds to work. Default: ${DEFAULT-VALUE}.")
     private Duration time = Duration.ZERO;
 
     @Option(
@@ -47,21 +49,22 @@ final class DoubleBarrierSample extends SampleCommand {
             paramLabel = "N",
             defaultValue = "60",
             converter = Seconds.class,
-            description = "How many seconds to wait for others, before and after. Default: ${DEFAULT-VALUE}.")
+            description = "Number of seconds to wait for the other members when entering and leaving. Default:"
+                    + " ${DEFAULT-VALUE}.")
     private Duration longest = Duration.ZERO;
 
     @Override
     public Integer call() throws InterruptedException, ExecutionException {
         try (LockClient client = LockClient.connect(options())) {
             DDoubleBarrier shift = client.doubleBarrier(name, members);
-            System.out.println("connected; waiting until " + shift.members() + " are there ...");
+            System.out.println("connected; waiting for " + shift.members() + " members ...");
             Optional<Attendance> entered = shift.enter(longest);
             if (entered.isEmpty()) {
-                System.out.println("time is up, and not enough have come.");
+                System.out.println("timed out before enough members arrived.");
                 return TIME_IS_UP;
             }
             try (Attendance me = entered.get()) { // leaves also when the work fails, so that nobody waits for it
-                System.out.println("IN: enough are there. Working ...");
+                System.out.println("ENTERED: all members have arrived. Working ...");
                 int outcome = work(me.lost(), time);
                 return outcome == DONE ? leave(me) : outcome;
             }
@@ -69,9 +72,10 @@ final class DoubleBarrierSample extends SampleCommand {
     }
 
     private int leave(Attendance me) throws InterruptedException {
-        System.out.println("done; leaving, and waiting until the others are done ...");
+        System.out.println("done; waiting for the other members to finish ...");
         boolean together = me.leave(longest);
-        System.out.println(together ? "OUT: all are done." : "time is up, and some are still at work.");
+        System.out.println(
+                together ? "LEFT: all members have finished." : "timed out while other members are still working.");
         return together ? DONE : TIME_IS_UP;
     }
 }

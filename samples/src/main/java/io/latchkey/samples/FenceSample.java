@@ -20,17 +20,17 @@ import picocli.CommandLine.Option;
  */
 @Command(
         name = "fence",
-        description = "See a database refuse a holder that was frozen and lost its lock.",
+        description = "Show how a database rejects a write from a paused process that lost its lock.",
         footer = {
-            "  latchkey-sample fence     takes a bit longer than a session lives.",
-            "  Needs a system that can stop and continue processes: Linux or macOS."
+            "  latchkey-sample fence     runs slightly longer than the session timeout.",
+            "  Requires Linux or macOS, because it pauses a process with SIGSTOP."
         })
 final class FenceSample extends SampleCommand {
     @Option(
             names = "--name",
             paramLabel = "NAME",
             defaultValue = "samples/account",
-            description = "The lock. Default: ${DEFAULT-VALUE}.")
+            description = "Lock name. Default: ${DEFAULT-VALUE}.")
     private String name = "";
 
     @Override
@@ -43,11 +43,11 @@ final class FenceSample extends SampleCommand {
                 Statement statement = connection.createStatement()) {
             new JdbcFence().createTable(connection);
             statement.execute("CREATE TABLE account (id INT PRIMARY KEY, balance INT, written_by VARCHAR(10))");
-            statement.execute("INSERT INTO account VALUES (1, 100, 'nobody')");
+            statement.execute("INSERT INTO account VALUES (1, 100, 'initial')");
             play(List.of(url, servers, String.valueOf(session.toSeconds()), name));
             try (ResultSet row = statement.executeQuery("SELECT balance, written_by FROM account")) {
                 row.next();
-                System.out.println("the account has " + row.getInt(1) + ", last written by " + row.getString(2));
+                System.out.println("the balance is " + row.getInt(1) + ", last written by " + row.getString(2));
             }
         } finally {
             database.stop();
@@ -56,18 +56,18 @@ final class FenceSample extends SampleCommand {
     }
 
     private static void play(List<String> arguments) throws IOException, InterruptedException {
-        try (Worker anna = Worker.start("Anna", arguments)) {
-            anna.await("has checked");
-            anna.signal("STOP");
-            System.out.println("-- Anna is frozen between her check and her write; her session will expire");
-            try (Worker ben = Worker.start("Ben", arguments)) {
-                ben.await("has checked");
-                ben.goOn();
-                ben.await("has written");
-                anna.signal("CONT");
-                System.out.println("-- Anna goes on where she was, and writes");
-                anna.goOn();
-                anna.await("was refused");
+        try (Worker paused = Worker.start("worker-1", arguments)) {
+            paused.await("has checked");
+            paused.signal("STOP");
+            System.out.println("-- worker-1 is paused between its check and its write; its session will expire");
+            try (Worker successor = Worker.start("worker-2", arguments)) {
+                successor.await("has checked");
+                successor.goOn();
+                successor.await("has written");
+                paused.signal("CONT");
+                System.out.println("-- worker-1 resumes and attempts its write");
+                paused.goOn();
+                paused.await("was rejected");
             }
         }
     }
@@ -91,7 +91,7 @@ final class FenceSample extends SampleCommand {
                 line = said.readLine();
             }
             if (line == null) {
-                throw new IOException("a worker ended before it said '" + words + "'");
+                throw new IOException("a worker exited before printing '" + words + "'");
             }
             System.out.println("   " + line);
         }

@@ -26,13 +26,13 @@ final class FencedWriter {
                 LockClient client = LockClient.connect(options);
                 LockLease lease = client.lock(arguments[4]).acquire()) {
             lease.ensureValid();
-            System.out.println(name + " has checked: it holds the lock, token " + lease.token());
+            System.out.println(name + " has checked that it holds the lock, fencing token " + lease.token());
             int unused = System.in.read();
             try {
                 write(connection, name, lease);
                 System.out.println(name + " has written");
             } catch (StaleTokenException e) {
-                System.out.println(name + " was refused: " + e.getMessage());
+                System.out.println(name + " was rejected: " + e.getMessage());
             }
         }
     }

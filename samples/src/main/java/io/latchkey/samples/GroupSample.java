@@ -16,25 +16,27 @@ import picocli.CommandLine.Option;
 /** Joins a group, and tells who else comes and goes. */
 @Command(
         name = "group",
-        description = "Join a group, and see who is in it.",
+        description = "Join a group and watch its members.",
         footer = {
-            "  latchkey-sample group --as anna     and --as ben elsewhere: each sees the other come, and go (Ctrl-C).",
-            "  Killed (kill -9), it goes when its session has expired. Stop the server for longer than a session",
-            "  lives and start it again: all join again by themselves."
+            "  latchkey-sample group --as worker-1     use --as worker-2 in a second terminal; both print joins"
+                    + " and leaves.",
+            "  A killed member (kill -9) leaves when its session expires. If the server is down for longer than"
+                    + " the",
+            "  session timeout, all members rejoin automatically."
         })
 final class GroupSample extends SampleCommand {
     @Option(
             names = "--name",
             paramLabel = "NAME",
             defaultValue = "samples/workers",
-            description = "The group. Default: ${DEFAULT-VALUE}.")
+            description = "Group name. Default: ${DEFAULT-VALUE}.")
     private String name = "";
 
     @Option(
             names = "--as",
             paramLabel = "TEXT",
             defaultValue = "somebody",
-            description = "What others see, for instance an address. Default: ${DEFAULT-VALUE}.")
+            description = "Member data, such as an address. Default: ${DEFAULT-VALUE}.")
     private String card = "";
 
     @Option(
@@ -42,7 +44,7 @@ final class GroupSample extends SampleCommand {
             paramLabel = "N",
             defaultValue = "86400",
             converter = Seconds.class,
-            description = "How many seconds to stay. Default: until Ctrl-C.")
+            description = "Number of seconds to stay in the group. Default: until Ctrl-C.")
     private Duration time = Duration.ZERO;
 
     @Override
@@ -51,11 +53,11 @@ final class GroupSample extends SampleCommand {
             DGroup workers = client.group(name);
             try (GroupView view = workers.members(new Announcer(), ForkJoinPool.commonPool());
                     Membership me = workers.join(card.getBytes(UTF_8))) {
-                me.onState(state -> System.out.println("I am " + state), ForkJoinPool.commonPool());
-                System.out.println("I am in, as " + me.id());
+                me.onState(state -> System.out.println("membership state: " + state), ForkJoinPool.commonPool());
+                System.out.println("joined as " + me.id());
                 TimeUnit.SECONDS.sleep(time.toSeconds());
-                System.out.println(
-                        "leaving; members, with me: " + view.snapshot().size());
+                System.out.println("leaving; members including this one: "
+                        + view.snapshot().size());
             }
             return DONE;
         }

@@ -17,11 +17,12 @@ import picocli.CommandLine.Option;
 /** Holds a lock for a limited time and writes under its guard, until the servers refuse. */
 @Command(
         name = "guard",
-        description = "Write under the guard of a lock until the servers refuse, for its time is over.",
+        description = "Write under a lock guard until the lock expires and the server rejects the write.",
         footer = {
-            "  latchkey-sample guard     in two terminals; freeze the first (Ctrl-Z) while it writes: the second gets the",
-            "                            lock when the session of the first has expired and two more seconds are over.",
-            "                            Then let the first go on (fg)."
+            "  latchkey-sample guard     run in two terminals and pause the first (Ctrl-Z) while it writes. The"
+                    + " second",
+            "                            acquires the lock two seconds after the first session expires.",
+            "                            Then resume the first (fg)."
         })
 final class GuardSample extends SampleCommand {
     private static final Duration LOCK_DELAY = Duration.ofSeconds(2);
@@ -31,7 +32,7 @@ final class GuardSample extends SampleCommand {
             names = "--name",
             paramLabel = "NAME",
             defaultValue = "samples/report",
-            description = "The lock. Default: ${DEFAULT-VALUE}.")
+            description = "Lock name. Default: ${DEFAULT-VALUE}.")
     private String name = "";
 
     @Option(
@@ -39,7 +40,7 @@ final class GuardSample extends SampleCommand {
             paramLabel = "N",
             defaultValue = "10",
             converter = Seconds.class,
-            description = "How many seconds to hold it at most. Default: ${DEFAULT-VALUE}.")
+            description = "Maximum number of seconds to hold the lock. Default: ${DEFAULT-VALUE}.")
     private Duration longest = Duration.ZERO;
 
     @Override
@@ -48,9 +49,9 @@ final class GuardSample extends SampleCommand {
                 AcquireOptions.waitForever().withMaxHold(longest).withLockDelay(LOCK_DELAY);
         try (LockClient client = LockClient.connect(options());
                 ConfigClient config = ConfigClient.sharing(client)) {
-            System.out.println("connected; asking for lock " + name + " ...");
+            System.out.println("connected; acquiring lock " + name + " ...");
             try (LockLease lease = client.lock(name).tryAcquire(options).orElseThrow()) {
-                System.out.println("I hold it, for " + longest.toSeconds() + " s at most.");
+                System.out.println("lock acquired for at most " + longest.toSeconds() + " s.");
                 write(lease, config);
             }
             return DONE;
@@ -68,14 +69,14 @@ final class GuardSample extends SampleCommand {
                 System.out.println("  written: step " + step);
             } catch (ExecutionException e) {
                 if (e.getCause() instanceof LeaseLostException refused) {
-                    System.out.println("REFUSED by the servers: " + refused.getMessage());
+                    System.out.println("REJECTED by the server: " + refused.getMessage());
                     return;
                 }
                 throw e;
             }
             LossReason lost = losses.poll(1, TimeUnit.SECONDS);
             if (lost != null) {
-                System.out.println("LOST: " + lost + " - but suppose that nobody looked, and go on ...");
+                System.out.println("LOST: " + lost + "; ignoring the loss to demonstrate the guard ...");
             }
         }
     }

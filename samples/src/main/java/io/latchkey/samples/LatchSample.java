@@ -10,10 +10,10 @@ import picocli.CommandLine.Parameters;
 /** One waits until several others have said that they are done. */
 @Command(
         name = "latch",
-        description = "Wait until others have counted a latch down.",
+        description = "Wait until other processes have counted a latch down to zero.",
         footer = {
-            "  latchkey-sample latch wait --count 2    sets it to 2 and waits",
-            "  latchkey-sample latch done              elsewhere, twice: the first one goes on."
+            "  latchkey-sample latch wait --count 2    sets the count to 2 and waits",
+            "  latchkey-sample latch done              run twice in another terminal to open the latch."
         })
 final class LatchSample extends SampleCommand {
     private static final int NOT_OPEN = 1;
@@ -23,21 +23,21 @@ final class LatchSample extends SampleCommand {
         done
     }
 
-    @Parameters(paramLabel = "ROLE", description = "wait until it is open; or done, which counts down by 1.")
+    @Parameters(paramLabel = "ROLE", description = "wait (until the latch opens) or done (count down by 1).")
     private Role role = Role.wait;
 
     @Option(
             names = "--name",
             paramLabel = "NAME",
             defaultValue = "samples/ready",
-            description = "The latch. Default: ${DEFAULT-VALUE}.")
+            description = "Latch name. Default: ${DEFAULT-VALUE}.")
     private String name = "";
 
     @Option(
             names = "--count",
             paramLabel = "N",
             defaultValue = "3",
-            description = "What to set it to before the wait, unless it is set already. Default: ${DEFAULT-VALUE}.")
+            description = "Initial count, if the latch is not already set. Default: ${DEFAULT-VALUE}.")
     private long count;
 
     @Option(
@@ -45,7 +45,7 @@ final class LatchSample extends SampleCommand {
             paramLabel = "N",
             defaultValue = "60",
             converter = Seconds.class,
-            description = "How many seconds to wait. Default: ${DEFAULT-VALUE}.")
+            description = "Number of seconds to wait. Default: ${DEFAULT-VALUE}.")
     private Duration longest = Duration.ZERO;
 
     @Override
@@ -56,20 +56,20 @@ final class LatchSample extends SampleCommand {
                 return await(ready);
             }
             long left = ready.countDown();
-            System.out.println("counted; " + (left == 0 ? "it is OPEN" : left + " to go"));
+            System.out.println("counted down; " + (left == 0 ? "the latch is OPEN" : left + " remaining"));
             return DONE;
         }
     }
 
     private int await(DLatch ready) throws InterruptedException {
         boolean set = ready.trySetCount(count); // of several who come at once, one sets it
-        System.out.println(
-                "waiting for " + ready.getCount() + (set ? ", as I have set it ..." : ", as it was set before ..."));
+        System.out.println("waiting for " + ready.getCount()
+                + (set ? " (count set by this process) ..." : " (count set earlier) ..."));
         if (ready.await(longest)) { // servers may come and go meanwhile
-            System.out.println("OPEN: all are done.");
+            System.out.println("OPEN: the count has reached zero.");
             return DONE;
         }
-        System.out.println("time is up, and " + ready.getCount() + " are not done.");
+        System.out.println("timed out with a count of " + ready.getCount() + ".");
         return NOT_OPEN;
     }
 }

@@ -14,17 +14,18 @@ import picocli.CommandLine.Option;
 /** Stands as a candidate until stopped. */
 @Command(
         name = "leader",
-        description = "Stand as a candidate in an election.",
+        description = "Join a leader election.",
         footer = {
-            "  latchkey-sample leader     in three terminals; then end the leader (Ctrl-C): the next one takes over.",
-            "  Killed (kill -9), its session has to expire first."
+            "  latchkey-sample leader     run in three terminals; stop the leader (Ctrl-C) and the next"
+                    + " candidate takes over.",
+            "  If the leader is killed (kill -9), failover waits for its session to expire."
         })
 final class LeaderSample extends SampleCommand {
     @Option(
             names = "--name",
             paramLabel = "NAME",
             defaultValue = "samples/captain",
-            description = "The election. Default: ${DEFAULT-VALUE}.")
+            description = "Election name. Default: ${DEFAULT-VALUE}.")
     private String name = "";
 
     @Option(
@@ -32,7 +33,7 @@ final class LeaderSample extends SampleCommand {
             paramLabel = "N",
             defaultValue = "86400",
             converter = Seconds.class,
-            description = "How many seconds to stand. Default: until Ctrl-C.")
+            description = "Number of seconds to stay in the election. Default: until Ctrl-C.")
     private Duration time = Duration.ZERO;
 
     @Override
@@ -49,12 +50,12 @@ final class LeaderSample extends SampleCommand {
     private record Announcer() implements LeadershipListener {
         @Override
         public void onElected(Leadership leadership) {
-            System.out.println("I LEAD, epoch " + leadership.epoch());
+            System.out.println("ELECTED, epoch " + leadership.epoch());
         }
 
         @Override
         public void onLost(Leadership leadership, LossReason reason) {
-            System.out.println("no longer leader (" + reason + "), standing again ...");
+            System.out.println("no longer leader (" + reason + "); rejoining the election ...");
         }
     }
 }

@@ -12,9 +12,9 @@ import picocli.CommandLine.Option;
 /** Follows a namespace and prints each change as it comes. */
 @Command(
         name = "config",
-        description = "Follow a namespace of configuration and print each change.",
+        description = "Watch a configuration namespace and print each change.",
         footer = {
-            "  latchkey-sample config     and change something: in the admin UI, or elsewhere with",
+            "  latchkey-sample config     then change a key in the admin UI, or in another terminal with",
             "  latchkey put samples/greetings.per.minute 12"
         })
 final class LiveConfigSample extends SampleCommand {
@@ -22,7 +22,7 @@ final class LiveConfigSample extends SampleCommand {
             names = "--prefix",
             paramLabel = "PREFIX",
             defaultValue = "samples",
-            description = "A namespace and perhaps further levels. Default: ${DEFAULT-VALUE}.")
+            description = "Namespace, optionally followed by a key prefix. Default: ${DEFAULT-VALUE}.")
     private String prefix = "";
 
     @Option(
@@ -30,7 +30,7 @@ final class LiveConfigSample extends SampleCommand {
             paramLabel = "N",
             defaultValue = "86400",
             converter = Seconds.class,
-            description = "How many seconds to follow. Default: until Ctrl-C.")
+            description = "Number of seconds to watch. Default: until Ctrl-C.")
     private Duration time = Duration.ZERO;
 
     @Override
@@ -38,12 +38,12 @@ final class LiveConfigSample extends SampleCommand {
         try (ConfigClient client = ConfigClient.connect(options());
                 ConfigView view = client.view(prefix).ready(Duration.ofSeconds(10))) {
             view.onChange(change -> System.out.println(describe(change)));
-            System.out.println("following " + prefix + ", " + view.snapshot().size() + " keys now:");
+            System.out.println(
+                    "watching " + prefix + ", currently " + view.snapshot().size() + " keys:");
             view.snapshot().forEach((key, value) -> System.out.println("  " + key + " = " + value));
             ConfigValue<Integer> greetings = view.value("greetings.per.minute", Integer.class, 6);
             greetings.onChange((before, now) -> System.out.println("  (as a number: " + before + " -> " + now + ")"));
-            System.out.println(
-                    "change something, for instance: bin/latchkey put " + prefix + "/greetings.per.minute 12");
+            System.out.println("change a key, for example: bin/latchkey put " + prefix + "/greetings.per.minute 12");
             TimeUnit.SECONDS.sleep(time.toSeconds());
             return DONE;
         }

@@ -13,17 +13,18 @@ import picocli.CommandLine.Option;
 /** Takes a lock, shows its token, holds it for a while and gives it back. */
 @Command(
         name = "lock",
-        description = "Take a lock, show its fencing token, hold it, give it back.",
+        description = "Acquire a lock, print its fencing token, hold it, and release it.",
         footer = {
-            "  latchkey-sample lock     in two terminals: the second waits for the first.",
-            "  Stop the server while it is held: it is called lost before somebody else can get it."
+            "  latchkey-sample lock     run in two terminals; the second waits for the first.",
+            "  Stop the server while the lock is held: the holder is notified before another client can acquire"
+                    + " it."
         })
 final class LockSample extends SampleCommand {
     @Option(
             names = "--name",
             paramLabel = "NAME",
             defaultValue = "samples/door",
-            description = "The lock. Default: ${DEFAULT-VALUE}.")
+            description = "Lock name. Default: ${DEFAULT-VALUE}.")
     private String name = "";
 
     @Option(
@@ -31,17 +32,18 @@ final class LockSample extends SampleCommand {
             paramLabel = "N",
             defaultValue = "10",
             converter = Seconds.class,
-            description = "How many seconds to hold it. Default: ${DEFAULT-VALUE}.")
+            description = "Number of seconds to hold the lock. Default: ${DEFAULT-VALUE}.")
     private Duration time = Duration.ZERO;
 
     @Override
     public Integer call() throws InterruptedException {
         try (LockClient client = LockClient.connect(options())) {
-            System.out.println("connected; asking for lock " + name + " ...");
+            System.out.println("connected; acquiring lock " + name + " ...");
             int outcome;
             try (LockLease lease = client.lock(name).acquire()) {
-                System.out.println("I hold it. Fencing token: " + lease.token()
-                        + "\n  (send it with every write; the receiver refuses a smaller one than it has seen)");
+                System.out.println(
+                        "lock acquired. Fencing token: " + lease.token()
+                                + "\n  (send it with every write; the resource rejects tokens lower than the highest it has seen)");
                 outcome = hold(lease);
             }
             if (outcome == DONE) {
@@ -55,11 +57,12 @@ final class LockSample extends SampleCommand {
         BlockingQueue<LossReason> losses = new ArrayBlockingQueue<>(1);
         lease.onLost(losses::add, Runnable::run);
         for (long second = 0; second < time.toSeconds(); second++) {
-            System.out.println("  working; if all servers vanished now, the lease would be mine for another "
+            System.out.println("  working; without a connection, the lease would stay valid for another "
                     + lease.remaining().toMillis() + " ms");
             LossReason lost = losses.poll(1, TimeUnit.SECONDS);
             if (lost != null) {
-                System.out.println("LOST: " + lost + " - stopping at once, somebody else may hold it.");
+                System.out.println(
+                        "LOST: " + lost + "; stopping immediately because another client may hold the lock.");
                 return LOST;
             }
         }

@@ -14,12 +14,14 @@ import picocli.CommandLine.Parameters;
  */
 @Command(
         name = "rwlock",
-        description = "Hold a lock as one of many readers, or as the only writer.",
+        description = "Hold a read-write lock as a reader or as the writer.",
         footer = {
-            "  latchkey-sample rwlock read        in two terminals: both read at once.",
-            "  latchkey-sample rwlock write       waits for them, and whoever comes next waits for it.",
-            "  latchkey-sample rwlock downgrade   then, while it writes, a reader and after it a writer elsewhere:",
-            "                                     when it steps down the reader gets in, the writer does not."
+            "  latchkey-sample rwlock read        run in two terminals; both read concurrently.",
+            "  latchkey-sample rwlock write       waits for the readers; later requests wait for this writer.",
+            "  latchkey-sample rwlock downgrade   while it writes, start a reader and then a writer in other"
+                    + " terminals;",
+            "                                     after the downgrade, the reader proceeds and the writer keeps"
+                    + " waiting."
         })
 final class ReadWriteLockSample extends SampleCommand {
     private enum Role {
@@ -28,16 +30,14 @@ final class ReadWriteLockSample extends SampleCommand {
         downgrade
     }
 
-    @Parameters(
-            paramLabel = "ROLE",
-            description = "read; write; or downgrade, which writes, and then reads what it wrote.")
+    @Parameters(paramLabel = "ROLE", description = "read, write, or downgrade (write, then keep a read lock).")
     private Role role = Role.read;
 
     @Option(
             names = "--name",
             paramLabel = "NAME",
             defaultValue = "samples/catalog",
-            description = "The lock. Default: ${DEFAULT-VALUE}.")
+            description = "Lock name. Default: ${DEFAULT-VALUE}.")
     private String name = "";
 
     @Option(
@@ -45,7 +45,7 @@ final class ReadWriteLockSample extends SampleCommand {
             paramLabel = "N",
             defaultValue = "10",
             converter = Seconds.class,
-            description = "How many seconds to read, and as many to write. Default: ${DEFAULT-VALUE}.")
+            description = "Number of seconds to hold each of the read and write locks. Default: ${DEFAULT-VALUE}.")
     private Duration time = Duration.ZERO;
 
     @Override
@@ -53,7 +53,7 @@ final class ReadWriteLockSample extends SampleCommand {
         try (LockClient client = LockClient.connect(options())) {
             DReadWriteLock lock = client.readWriteLock(name);
             System.out.println(
-                    "connected; asking for " + name + " to " + (role == Role.read ? "read" : "write") + " ...");
+                    "connected; acquiring " + name + " to " + (role == Role.read ? "read" : "write") + " ...");
             int outcome = role == Role.read ? read(lock) : write(lock);
             if (outcome == DONE) {
                 System.out.println("released.");
@@ -64,14 +64,14 @@ final class ReadWriteLockSample extends SampleCommand {
 
     private int read(DReadWriteLock lock) throws InterruptedException, ExecutionException {
         try (LockLease reader = lock.readLock().acquire()) {
-            System.out.println("READING, perhaps beside others.");
+            System.out.println("READING with a shared lock.");
             return work(reader.lost(), time);
         }
     }
 
     private int write(DReadWriteLock lock) throws InterruptedException, ExecutionException {
         try (LockLease writer = lock.writeLock().acquire()) {
-            System.out.println("WRITING, alone. Fencing token: " + writer.token());
+            System.out.println("WRITING with an exclusive lock. Fencing token: " + writer.token());
             int outcome = work(writer.lost(), time);
             return outcome == DONE && role == Role.downgrade ? goOnReading(lock, writer) : outcome;
         }
@@ -79,7 +79,7 @@ final class ReadWriteLockSample extends SampleCommand {
 
     private int goOnReading(DReadWriteLock lock, LockLease writer) throws InterruptedException, ExecutionException {
         try (LockLease reader = lock.downgrade(writer)) { // in its place in the queue, so no writer comes between
-            System.out.println("READING what I wrote; others may read too, nobody may write.");
+            System.out.println("READING after the downgrade; other readers can proceed, writers cannot.");
             return work(reader.lost(), time);
         }
     }

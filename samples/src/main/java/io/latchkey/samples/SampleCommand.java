@@ -26,7 +26,7 @@ abstract class SampleCommand implements Callable<Integer> {
             order = 100, // behind the sample's own
             paramLabel = "HOST:PORT[,...]",
             defaultValue = "localhost:2181",
-            description = "The servers. Default: ${DEFAULT-VALUE}.")
+            description = "Connect string. Default: ${DEFAULT-VALUE}.")
     String servers = "";
 
     @Option(
@@ -35,8 +35,7 @@ abstract class SampleCommand implements Callable<Integer> {
             paramLabel = "N",
             defaultValue = "10",
             converter = Seconds.class,
-            description =
-                    "After how many seconds without a sign of life servers give up a client. Default: ${DEFAULT-VALUE}.")
+            description = "Session timeout in seconds. Default: ${DEFAULT-VALUE}.")
     Duration session = Duration.ZERO;
 
     /** How to connect. */
@@ -59,7 +58,8 @@ abstract class SampleCommand implements Callable<Integer> {
     static int work(CompletionStage<LossReason> lost, Duration time) throws InterruptedException, ExecutionException {
         try {
             LossReason reason = lost.toCompletableFuture().get(time.toMillis(), TimeUnit.MILLISECONDS);
-            System.out.println("LOST: " + reason + " - stopping at once, for others go on without me.");
+            System.out.println(
+                    "LOST: " + reason + "; stopping immediately because other processes continue without this one.");
             return LOST;
         } catch (TimeoutException e) {
             return DONE;
@@ -75,7 +75,7 @@ abstract class SampleCommand implements Callable<Integer> {
         public Duration convert(String text) {
             if (!TEXT.matcher(text).matches() || Long.parseLong(text) > LONGEST.toSeconds()) {
                 throw new TypeConversionException(
-                        "'" + text + "' is not a number of seconds, 0 to " + LONGEST.toSeconds());
+                        "'" + text + "' must be a number of seconds from 0 to " + LONGEST.toSeconds());
             }
             return Duration.ofSeconds(Long.parseLong(text));
         }

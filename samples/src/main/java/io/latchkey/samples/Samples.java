@@ -29,11 +29,11 @@ import picocli.CommandLine.Command;
             FenceSample.class
         },
         synopsisSubcommandLabel = "SAMPLE",
-        description = {"Small programs to start side by side in several terminals, and to copy from.", ""},
+        description = {"Sample programs for Latchkey. Run them in several terminals, or copy their source.", ""},
         footer = {
             "",
-            "'latchkey-sample SAMPLE --help' tells the options, and what to try.",
-            "Exit codes: 0 done, 1 no server answers or what was held is lost, 2 wrong usage."
+            "Run 'latchkey-sample SAMPLE --help' for options and suggested experiments.",
+            "Exit codes: 0 success, 1 no server reachable or lock lost, 2 usage error."
         })
 public final class Samples {
     private static final int DONE = 0;
@@ -67,7 +67,7 @@ public final class Samples {
         sample.interrupt();
         try {
             if (!ended.await(FAREWELL_SECONDS, TimeUnit.SECONDS)) {
-                System.err.println("ended without a farewell: its session will expire");
+                System.err.println("exiting without closing the session; it will expire");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -89,7 +89,7 @@ public final class Samples {
             return DONE;
         } else if (failure instanceof IllegalArgumentException) {
             command.getErr().println(failure.getMessage());
-            command.getErr().println("'" + command.getCommandSpec().qualifiedName() + " --help' tells more.");
+            command.getErr().println("Run '" + command.getCommandSpec().qualifiedName() + " --help' for details.");
             return MISUSED;
         } else if (failure instanceof LeaseLostException) {
             command.getErr().println("LOST: " + failure.getMessage());

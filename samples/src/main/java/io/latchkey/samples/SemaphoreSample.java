@@ -11,8 +11,8 @@ import picocli.CommandLine.Option;
 /** Takes one of two permits, holds it for a while and gives it back. */
 @Command(
         name = "semaphore",
-        description = "Take one of two permits, hold it, give it back.",
-        footer = "  latchkey-sample semaphore     in three terminals: the third waits for the first.")
+        description = "Acquire one of two permits, hold it, and release it.",
+        footer = "  latchkey-sample semaphore     run in three terminals; the third waits for the first.")
 final class SemaphoreSample extends SampleCommand {
     private static final int PERMITS = 2;
 
@@ -20,7 +20,7 @@ final class SemaphoreSample extends SampleCommand {
             names = "--name",
             paramLabel = "NAME",
             defaultValue = "samples/pool",
-            description = "The semaphore. Default: ${DEFAULT-VALUE}.")
+            description = "Semaphore name. Default: ${DEFAULT-VALUE}.")
     private String name = "";
 
     @Option(
@@ -28,23 +28,23 @@ final class SemaphoreSample extends SampleCommand {
             paramLabel = "N",
             defaultValue = "10",
             converter = Seconds.class,
-            description = "How many seconds to hold the permit. Default: ${DEFAULT-VALUE}.")
+            description = "Number of seconds to hold the permit. Default: ${DEFAULT-VALUE}.")
     private Duration time = Duration.ZERO;
 
     @Override
     public Integer call() throws InterruptedException, ExecutionException {
         try (LockClient client = LockClient.connect(options())) {
             DSemaphore pool = client.semaphore(name, PERMITS);
-            System.out.println("connected; of " + pool.max() + " permits, " + pool.availablePermits()
-                    + " are free; asking for one ...");
+            System.out.println("connected; " + pool.availablePermits() + " of " + pool.max()
+                    + " permits are available; acquiring one ...");
             int outcome;
             try (LockLease lease = pool.acquire()) {
                 System.out.println(
-                        "I hold a permit for " + time.toSeconds() + " s; " + pool.availablePermits() + " are left.");
+                        "permit acquired for " + time.toSeconds() + " s; " + pool.availablePermits() + " available.");
                 outcome = work(lease.lost(), time);
             }
             if (outcome == DONE) {
-                System.out.println("given back.");
+                System.out.println("permit released.");
             }
             return outcome;
         }

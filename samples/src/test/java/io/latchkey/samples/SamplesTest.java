@@ -18,7 +18,7 @@ class SamplesTest {
         });
         assertThat(refusal()).contains("Missing required subcommand");
         assertThat(refusal("rwlock", "paint")).contains("expected one of [read, write, downgrade]", "'paint'");
-        assertThat(refusal("lock", "--seconds", "-1")).contains("'-1' is not a number of seconds");
+        assertThat(refusal("lock", "--seconds", "-1")).contains("'-1' must be a number of seconds");
         assertThat(refusal("lock", "--server", "a:b:c")).contains("a:b:c");
     }
 

@@ -6,8 +6,8 @@ import java.util.List;
 import org.eclipse.microprofile.config.spi.ConfigSource;
 
 /**
- * Makes the sources if the application uses SmallRye's MicroProfile Config, as Quarkus and WildFly do. Their settings
- * come from all other sources of the application, {@code application.properties} too.
+ * Creates the Latchkey config sources for SmallRye Config, which Quarkus and WildFly use. Settings are read from all
+ * other config sources, including {@code application.properties}.
  */
 public final class LatchkeyConfigSourceFactory implements ConfigSourceFactory {
     /** Quarkus asks for all sources while it builds an application too, and then there is one with this in its name. */

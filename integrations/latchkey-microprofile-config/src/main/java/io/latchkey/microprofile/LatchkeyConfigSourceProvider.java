@@ -8,8 +8,8 @@ import org.eclipse.microprofile.config.spi.ConfigSource;
 import org.eclipse.microprofile.config.spi.ConfigSourceProvider;
 
 /**
- * Makes the sources if the application uses another MicroProfile Config than SmallRye's. Their settings come from
- * system properties, the environment and {@code META-INF/microprofile-config.properties}.
+ * Creates the Latchkey config sources for MicroProfile Config implementations other than SmallRye. Settings are read
+ * from system properties, environment variables and {@code META-INF/microprofile-config.properties}.
  */
 public final class LatchkeyConfigSourceProvider implements ConfigSourceProvider {
     /** SmallRye calls {@link LatchkeyConfigSourceFactory}, which knows all settings of the application. */

@@ -86,15 +86,15 @@ final class NamespaceConfigSource implements ConfigSource, AutoCloseable {
             readFirst();
             open = optional || !properties.isEmpty();
             if (!open) {
-                throw new IllegalStateException("namespace " + namespace + " of latchkey.namespaces has no keys; if it"
-                        + " may be empty, write optional:" + namespace);
+                throw new IllegalStateException("namespace " + namespace
+                        + " in latchkey.namespaces has no keys; to allow this, write optional:" + namespace);
             }
         } catch (ServiceUnavailableException e) {
             if (!optional) {
                 throw e;
             }
             open = true;
-            LOG.warn("The application starts without {} and follows it once it can be read: {}", this, e.getMessage());
+            LOG.warn("Starting without {}; it is loaded as soon as it can be read: {}", this, e.getMessage());
             connectLater();
         } finally {
             if (!open) {
@@ -188,7 +188,7 @@ final class NamespaceConfigSource implements ConfigSource, AutoCloseable {
     private static String nameOf(ConfigSource other, String property) {
         return switch (other.getOrdinal()) {
             case 400 -> "the system property " + property;
-            case 300 -> "the environment, as to " + property;
+            case 300 -> "the environment variable for " + property;
             default -> other.getName();
         };
     }
@@ -224,7 +224,7 @@ final class NamespaceConfigSource implements ConfigSource, AutoCloseable {
         try {
             return own == null ? ordinal : Integer.parseInt(own.strip());
         } catch (NumberFormatException e) {
-            LOG.warn("{} of {} is {}, which is no number; it is taken as {}", CONFIG_ORDINAL, this, own, ordinal);
+            LOG.warn("{} of {} must be a number, but is {}; using {}", CONFIG_ORDINAL, this, own, ordinal);
             return ordinal;
         }
     }
@@ -354,9 +354,9 @@ final class NamespaceConfigSource implements ConfigSource, AutoCloseable {
                 file = new File(text, now, begun ? difference(before, now) : now.stringPropertyNames());
                 faulty.remove(key);
             } catch (IOException | IllegalArgumentException e) {
-                String instead = before.isEmpty() ? "it is left out" : "its last good content stays in use";
+                String instead = before.isEmpty() ? "the file is ignored" : "its last valid content stays in use";
                 LOG.warn("{}/{}{}: {}; {}", namespace, key, place(text), e.getMessage(), instead);
-                faulty.put(key, "can't be read" + place(text));
+                faulty.put(key, "cannot be parsed" + place(text));
                 file = new File(text, before, Set.of());
             }
             files.put(key, file);
@@ -377,7 +377,7 @@ final class NamespaceConfigSource implements ConfigSource, AutoCloseable {
             try {
                 return cipher.decrypt(value.toString().substring(AesCipher.PREFIX.length()));
             } catch (IllegalArgumentException e) {
-                throw new IllegalArgumentException(name + " can't be decrypted: " + e.getMessage(), e);
+                throw new IllegalArgumentException(name + " cannot be decrypted: " + e.getMessage(), e);
             }
         }
 

@@ -85,7 +85,7 @@ record SourceSettings(
     private void decrypt(ClientOptions.Builder options, @Nullable String key, @Nullable String file) {
         if (key != null && file != null) {
             throw new IllegalArgumentException(
-                    "latchkey.cipher.key and latchkey.cipher.key-file are both set; keep one of them");
+                    "latchkey.cipher.key and latchkey.cipher.key-file are mutually exclusive");
         }
         if (key != null) {
             decrypt(options, AesCipher.of(key));
@@ -102,11 +102,10 @@ record SourceSettings(
     private static void signIn(
             ClientOptions.Builder options, @Nullable String token, @Nullable String user, @Nullable String password) {
         if (token != null && user != null) {
-            throw new IllegalArgumentException("latchkey.token and latchkey.user are both set; keep one of them");
+            throw new IllegalArgumentException("latchkey.token and latchkey.user are mutually exclusive");
         }
         if ((user == null) != (password == null)) {
-            throw new IllegalArgumentException(
-                    "latchkey.user and latchkey.password go together; one of them is missing");
+            throw new IllegalArgumentException("latchkey.user and latchkey.password must be set together");
         }
         if (token != null) {
             options.token(token);
@@ -121,7 +120,7 @@ record SourceSettings(
             return Duration.parse(value.startsWith("P") ? value : "PT" + value);
         } catch (DateTimeException e) {
             throw new IllegalArgumentException(
-                    "latchkey.connect-timeout=" + value + " is no time like 0.5s, 10s or 1m", e);
+                    "latchkey.connect-timeout must be a duration such as 0.5s, 10s or 1m, but is " + value, e);
         }
     }
 }

@@ -1,6 +1,6 @@
 /**
- * Namespaces of Latchkey as sources of MicroProfile Config. Applications call nothing here: they only need the library,
- * and the setting {@code latchkey.namespaces}.
+ * Latchkey namespaces as MicroProfile Config sources. Applications do not call this package; they add the dependency
+ * and set {@code latchkey.namespaces}.
  */
 @NullMarked
 package io.latchkey.microprofile;

@@ -140,7 +140,7 @@ class MicroProfileConfigTest {
         Config config = config("unused");
         awaitDelivery("unused", "overridden by the system property only.here");
         publish("unused/a.properties", "free=1\nx=\\u1");
-        awaitDelivery("unused", "can't be read, line 2");
+        awaitDelivery("unused", "cannot be parsed, line 2");
         publish("unused/a.properties", "free=1");
         awaitDelivery("unused", "\"applied\":1");
         close(config);
@@ -164,7 +164,7 @@ class MicroProfileConfigTest {
         assertThat(config.getValue("currency", String.class)).isEqualTo("CNY");
         close(config);
         more[more.length - 1] = "wrong horse";
-        assertThatThrownBy(() -> config("common", more)).hasMessageContaining("the sign-in was refused");
+        assertThatThrownBy(() -> config("common", more)).hasMessageContaining("authentication failed");
         String[] byToken = Arrays.copyOf(more, more.length - 2);
         byToken[byToken.length - 2] = "latchkey.token";
         byToken[byToken.length - 1] = server.addToken("shop", "service");
@@ -291,7 +291,7 @@ class MicroProfileConfigTest {
                 .hasMessageContaining("odrers")
                 .hasMessageContaining("optional:");
         assertThatThrownBy(() -> config("orders", "latchkey.connect-timeout", "soon"))
-                .hasMessageContaining("latchkey.connect-timeout=soon");
+                .hasMessageContaining("latchkey.connect-timeout must be a duration");
         assertThatThrownBy(() -> config("orders", "latchkey.user", "ann")).hasMessageContaining("latchkey.password");
         assertThat(StreamSupport.stream(config("").getConfigSources().spliterator(), false))
                 .noneMatch(NamespaceConfigSource.class::isInstance);

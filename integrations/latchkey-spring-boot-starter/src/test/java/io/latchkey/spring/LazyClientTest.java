@@ -18,7 +18,7 @@ class LazyClientTest {
     private CompletionStage<String> connect(int refusals) {
         return attempts.incrementAndGet() > refusals
                 ? CompletableFuture.completedFuture("client")
-                : CompletableFuture.failedFuture(new ServiceUnavailableException("the sign-in was refused"));
+                : CompletableFuture.failedFuture(new ServiceUnavailableException("authentication failed"));
     }
 
     private LazyClient<String> client(Duration attemptTime, int refusals) {

@@ -6,11 +6,11 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** On a parameter of type String: gives the connect string, by which clients find the server. */
+/** Injects the connect string of the test server into a {@code String} parameter. */
 @Target(ElementType.PARAMETER)
 @Retention(RetentionPolicy.RUNTIME)
 @Documented
 public @interface ConnectString {
-    /** The name of the line, see {@link LatchkeyServer#line(String)}; by default the line that all share. */
+    /** The name of the {@link LatchkeyServer#line(String) line} to connect through. Default: the shared line. */
     String value() default LatchkeyServer.SHARED_LINE;
 }

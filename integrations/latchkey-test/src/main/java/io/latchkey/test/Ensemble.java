@@ -94,7 +94,7 @@ record Ensemble(List<Node> nodes) {
             }
         }
         await("starting the server", Future.join(starts));
-        Waits.until("the election", () -> {
+        Waits.until("leader election", () -> {
             check();
             return nodes.stream().allMatch(Node::serving);
         });
@@ -115,7 +115,7 @@ record Ensemble(List<Node> nodes) {
 
     /** The leader. Waits until there is one. */
     Node awaitLeader() {
-        Waits.until("the election of a leader", () -> {
+        Waits.until("leader election", () -> {
             check();
             return nodes.stream().anyMatch(Node::leading);
         });
@@ -147,7 +147,7 @@ record Ensemble(List<Node> nodes) {
         for (Node node : nodes) {
             Throwable problem = node.fatal();
             if (problem != null) {
-                throw new IllegalStateException("server " + node.id + " had to stop: " + problem.getMessage(), problem);
+                throw new IllegalStateException("server " + node.id + " failed: " + problem.getMessage(), problem);
             }
         }
     }

@@ -28,27 +28,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Brings a {@link LatchkeyServer} into tests, by {@link LatchkeyTest} or as a field:
+ * JUnit extension that provides a {@link LatchkeyServer}. Register it with {@link LatchkeyTest} or as a field:
  *
  * <pre>{@code
  * @RegisterExtension
  * static final LatchkeyExtension latchkey = LatchkeyExtension.builder().server(s -> s.servers(3)).build();
  * }</pre>
  *
- * <p>In a static field the server lives as long as the test class, in another as long as one test. Parameters of tests,
- * of methods before and after them and of constructors may be:
+ * <p>With a static field, the server is shared by the test class; with an instance field, each test has its own. Test
+ * methods, lifecycle methods and constructors can declare these parameters:
  *
- * <ul>
- *   <li>{@link LatchkeyServer}
- *   <li>{@link LockClient} and {@link ConfigClient}: each a client of its own, named as the parameter if the tests are
- *       compiled with {@code -parameters}, closed at the end of the test, or of the class for those that
- *       {@code @BeforeAll} or a constructor gets
- *   <li>a String with {@link ConnectString}
+ * <ul> <li>{@link LatchkeyServer} <li>{@link LockClient} or {@link ConfigClient}: a new client, named after the
+ * parameter if the tests are compiled with {@code -parameters}. It is closed after the test, or after the class if it
+ * was injected into {@code @BeforeAll} or a constructor. <li>a {@code String} annotated with {@link ConnectString}
  * </ul>
  *
- * <p>After a test, when no other uses the server, faults that it left are undone, and servers that it stopped are
- * started. Sessions of clients that tests have opened themselves and left open are {@link Leaks}, looked for when the
- * server is closed.
+ * <p>When no test is using the server, the extension clears injected faults and restarts stopped servers. When the
+ * server is closed, sessions that tests opened and left open are handled as {@link Leaks}.
  */
 public final class LatchkeyExtension
         implements BeforeAllCallback, AfterAllCallback, BeforeEachCallback, AfterEachCallback, ParameterResolver {
@@ -60,7 +56,7 @@ public final class LatchkeyExtension
     private final @Nullable ExtensionOptions given;
     private final Set<LatchkeyServer> servers = ConcurrentHashMap.newKeySet();
 
-    /** For {@link LatchkeyTest}; uses the values of that annotation. */
+    /** Creates an extension that reads its options from {@link LatchkeyTest}. */
     public LatchkeyExtension() {
         this(null);
     }
@@ -69,12 +65,12 @@ public final class LatchkeyExtension
         this.given = given;
     }
 
-    /** For a field of a test class. */
+    /** Returns a builder for an extension that is registered as a field. */
     public static Builder builder() {
         return new Builder();
     }
 
-    /** The options of an extension. One thread. */
+    /** Builder for {@link LatchkeyExtension}. Not thread-safe. */
     public static final class Builder {
         private LatchkeyServerBuilder server = LatchkeyServer.builder();
         private boolean perMethod;
@@ -82,27 +78,28 @@ public final class LatchkeyExtension
 
         private Builder() {}
 
-        /** The options of the server. */
+        /** Customizes the server options. */
         public Builder server(UnaryOperator<LatchkeyServerBuilder> more) {
             server = more.apply(server);
             return this;
         }
 
-        /** Gives each test a server of its own, even if the field is static. */
+        /** Starts a separate server for each test, even if the field is static. */
         public Builder perMethod() {
             this.perMethod = true;
             return this;
         }
 
-        /** What to do about clients that were left open; {@link Leaks#REPORT} by default. */
+        /** Sets the action for clients that are left open. Default: {@link Leaks#REPORT}. */
         public Builder leaks(Leaks what) {
             this.leaks = what;
             return this;
         }
 
         /**
-         * @throws IllegalArgumentException if an option of the server is out of range, or if options contradict each
-         *                                  other
+         * Builds the extension.
+         *
+         * @throws IllegalArgumentException if a server option is out of range or conflicts with another
          */
         public LatchkeyExtension build() {
             return new LatchkeyExtension(new ExtensionOptions(server.setup(), perMethod, leaks));
@@ -110,9 +107,9 @@ public final class LatchkeyExtension
     }
 
     /**
-     * The server of the test that runs.
+     * Returns the server of the running test.
      *
-     * @throws IllegalStateException if there is none, or if several tests run at once and each has its own
+     * @throws IllegalStateException if no server is running, or if concurrent tests each have their own
      */
     public LatchkeyServer server() {
         List<LatchkeyServer> running = List.copyOf(servers);
@@ -121,9 +118,10 @@ public final class LatchkeyExtension
         }
         throw new IllegalStateException(
                 running.isEmpty()
-                        ? "there is no server: it lives from before the first test, or before each, until after it"
-                        : "there is a server for each of " + running.size()
-                                + " tests that run at once: take it as a parameter of the test");
+                        ? "no server is running; the extension starts it before the first test (or before each test) and stops"
+                                + " it afterwards"
+                        : running.size()
+                                + " tests run concurrently, each with its own server; inject the server as a test method parameter");
     }
 
     private ExtensionOptions options(ExtensionContext context) {
@@ -240,9 +238,9 @@ public final class LatchkeyExtension
         LatchkeyServer server = around == null ? null : around.own;
         Scope scope = store(extension).get(extension.getUniqueId(), Scope.class);
         if (server == null || scope == null) {
-            throw new ParameterResolutionException("there is no server yet for parameter '" + parameter.getName()
-                    + "' of " + context.getDeclaringExecutable() + ": each test has one of its own, so only methods"
-                    + " of a test, @BeforeEach and @AfterEach can get it");
+            throw new ParameterResolutionException("no server is running yet for parameter '" + parameter.getName()
+                    + "' of " + context.getDeclaringExecutable()
+                    + "; with one server per test, only test, @BeforeEach and @AfterEach methods can receive it");
         }
         Class<?> type = parameter.getType();
         if (type == LatchkeyServer.class) {
@@ -296,7 +294,7 @@ public final class LatchkeyExtension
         private final ReentrantLock lock = new ReentrantLock();
         private int runningTests;
 
-        /** @param own null for one that uses the server of a scope around it */
+        /** @param own the server, or null to use that of the enclosing scope */
         Scope(@Nullable LatchkeyServer own) {
             this.own = own;
         }
@@ -306,7 +304,7 @@ public final class LatchkeyExtension
             closing.push(close);
         }
 
-        /** A test begins to use the server. */
+        /** Records that a test has started using the server. */
         void enter() {
             lock.lock();
             try {
@@ -316,7 +314,7 @@ public final class LatchkeyExtension
             }
         }
 
-        /** A test has ended. When no other test uses the server, its faults are ended. */
+        /** Records that a test has finished. Clears injected faults if no other test is using the server. */
         void leave() {
             lock.lock();
             try {

@@ -18,8 +18,8 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One server or three, inside a test. They are the same as in the real program, except that they use no disk, and free
- * ports of the loopback. Data are kept until this object is closed, even while the servers are stopped.
+ * An embedded cluster of one or three servers for tests. It runs the production server code, with in-memory storage and
+ * free loopback ports. Data is retained until {@link #close}, even while the servers are stopped.
  *
  * <pre>{@code
  * try (LatchkeyServer server = LatchkeyServer.started()) {
@@ -29,11 +29,11 @@ import org.jspecify.annotations.Nullable;
  * }
  * }</pre>
  *
- * <p>Clients reach it by {@link Line lines}, whose addresses stay the same however often the server is stopped. Each
- * client that it makes has a line of its own, so one client can be cut off while others go on. If the code under test
- * makes its own clients, give them a {@link #connectString(String)} with a name of their own.
+ * <p>Clients connect through {@link Line lines}, which are proxies whose addresses stay constant across restarts. Each
+ * client that this class creates has a dedicated line, so it can be partitioned independently. If the code under test
+ * creates its own clients, give each a {@link #connectString(String)} with a distinct name.
  *
- * <p>Any thread may use it; methods return when they have taken effect.
+ * <p>Thread-safe. Methods return after they have taken effect.
  */
 public final class LatchkeyServer implements AutoCloseable {
     static final String SHARED_LINE = "default";
@@ -71,12 +71,12 @@ public final class LatchkeyServer implements AutoCloseable {
         tls = setup.certificate() == null ? null : Line.open(network, "tls", ensemble.ports(Node::clientTlsPort));
     }
 
-    /** Starts one server with the defaults, and returns when it serves. */
+    /** Starts one server with default options and waits until it is serving. */
     public static LatchkeyServer started() {
         return builder().start();
     }
 
-    /** Options, for a server that differs from the defaults. */
+    /** Returns a builder for custom options. */
     public static LatchkeyServerBuilder builder() {
         return new LatchkeyServerBuilder();
     }
@@ -88,31 +88,29 @@ public final class LatchkeyServer implements AutoCloseable {
 
     // ---- clients
 
-    /**
-     * The address {@code host:port} of each server, on the line that all clients share unless they ask for one by name.
-     */
+    /** Returns the connect string of the shared line, with one {@code host:port} per server. */
     public String connectString() {
         return connectString(SHARED_LINE);
     }
 
-    /** The same, on the line with that name. */
+    /** Returns the connect string of the named line. */
     public String connectString(String line) {
         return line(line).connectString();
     }
 
     /**
-     * The address {@code host:port} of each server for clients that speak TLS. Faults of single lines don't concern it.
+     * Returns the connect string of the TLS ports. Faults injected into lines do not affect it.
      *
      * @throws IllegalStateException if the server was started without {@link LatchkeyServerBuilder#tls}
      */
     public String tlsConnectString() {
         if (tls == null) {
-            throw new IllegalStateException("this server has no port for TLS: start it with builder().tls(...)");
+            throw new IllegalStateException("this server has no TLS port; start it with builder().tls(...)");
         }
         return tls.connectString();
     }
 
-    /** The address of HTTP API and admin UI, {@code http://127.0.0.1:port}, of the first server that is up. */
+    /** Returns the URL of the HTTP API and admin UI of the first running server, {@code http://127.0.0.1:port}. */
     public String httpUrl() {
         lifecycle.lock();
         try {
@@ -130,12 +128,12 @@ public final class LatchkeyServer implements AutoCloseable {
     }
 
     /**
-     * Makes a user, or gives an existing one this password and these roles. From the first one on, the HTTP API serves
-     * only those who sign in. What other clients may do is up to the role {@code anonymous}; see {@link #setRole}.
+     * Creates a user, or replaces the password and roles of an existing one. Once a user exists, the HTTP API requires
+     * authentication. Unauthenticated clients on the client port have the role {@code anonymous}; see {@link #setRole}.
      *
-     * @param password of at least 8 characters
-     * @param roles for instance {@code service}, for applications
-     * @throws IllegalArgumentException if the server does not take this; the message says why
+     * @param password at least 8 characters
+     * @param roles for example {@code service} for an application
+     * @throws IllegalArgumentException if the server rejects the request
      */
     public void addUser(String name, String password, String... roles) {
         users(all -> {
@@ -145,20 +143,20 @@ public final class LatchkeyServer implements AutoCloseable {
     }
 
     /**
-     * Makes a token with these roles, for {@code ClientOptions.token}. Like a first user, it makes the HTTP API demand
-     * a sign-in.
+     * Creates an access token with the given roles, for {@code ClientOptions.Builder.token}. Like the first user, it
+     * makes the HTTP API require authentication.
      *
-     * @throws IllegalArgumentException if the server does not take this; the message says why
+     * @throws IllegalArgumentException if the server rejects the request
      */
     public String addToken(String name, String... roles) {
         return users(all -> all.addToken(name, List.of(roles)));
     }
 
     /**
-     * Sets what a role allows, with rules like {@code read orders/}. Without rules it allows nothing: so {@code
-     * setRole("anonymous")} shuts out clients that do not sign in.
+     * Sets the rules of a role, such as {@code read orders/}. A role without rules grants nothing, so {@code
+     * setRole("anonymous")} denies access to unauthenticated clients.
      *
-     * @throws IllegalArgumentException if the server does not take this; the message says why
+     * @throws IllegalArgumentException if the server rejects the request
      */
     public void setRole(String name, String... rules) {
         users(all -> {
@@ -179,50 +177,54 @@ public final class LatchkeyServer implements AutoCloseable {
         }
     }
 
-    /** Makes a client on a line of its own. If nobody closes the client before, it is closed with the server. */
+    /** Creates a lock client on a dedicated line. It is closed with the server at the latest. */
     public LockClient lockClient(String name) {
         return lockClient(name, options -> options);
     }
 
     /**
-     * The same with other options.
+     * Creates a lock client like {@link #lockClient(String)}, with custom options.
      *
-     * @param more changes the options; it can't change the clock, which the server sets itself
+     * @param more customizes the options, except the clock, which the server sets
      */
     public LockClient lockClient(String name, UnaryOperator<ClientOptions.Builder> more) {
         return clients.lockClient(name, more);
     }
 
-    /** Makes a client on a line of its own. If nobody closes the client before, it is closed with the server. */
+    /** Creates a configuration client on a dedicated line. It is closed with the server at the latest. */
     public ConfigClient configClient(String name) {
         return configClient(name, options -> options);
     }
 
-    /** The same with other options, as for {@link #lockClient(String, UnaryOperator)}. */
+    /** Creates a configuration client with custom options, like {@link #lockClient(String, UnaryOperator)}. */
     public ConfigClient configClient(String name, UnaryOperator<ClientOptions.Builder> more) {
         return clients.configClient(name, more);
     }
 
-    /** Closes a client that this server has made, and its line. Does nothing for other clients. */
+    /** Closes a client created by this server, and its line. Ignores other clients. */
     void closeClient(Object client) {
         clients.close(client);
     }
 
-    /** The line with that name. It is made when it is first asked for. */
+    /** Returns the named line, creating it on first use. */
     public Line line(String name) {
         return linesByName.computeIfAbsent(name, n -> Line.open(network, n, ensemble.ports(Node::clientPort)));
     }
 
     /**
-     * The line of a client that this server has made.
+     * Returns the line of a client created by this server.
      *
-     * @throws IllegalArgumentException if another server has made the client
+     * @throws IllegalArgumentException if this server did not create the client
      */
     public Line line(LockClient client) {
         return member(client).line();
     }
 
-    /** The line of a client that this server has made. */
+    /**
+     * Returns the line of a client created by this server.
+     *
+     * @throws IllegalArgumentException if this server did not create the client
+     */
     public Line line(ConfigClient client) {
         return member(client).line();
     }
@@ -231,9 +233,8 @@ public final class LatchkeyServer implements AutoCloseable {
         TestClients.Member member = clients.find(client);
         if (member == null) {
             throw new IllegalArgumentException(
-                    "this client is closed, or was not made by this server, which does not know it then: get it from"
-                            + " lockClient(name) or configClient(name), or let it connect to connectString(name) and"
-                            + " use line(name)");
+                    "this client is closed or was not created by this server; create it with lockClient(name) or"
+                            + " configClient(name), or connect it to connectString(name) and use line(name)");
         }
         return member;
     }
@@ -241,73 +242,70 @@ public final class LatchkeyServer implements AutoCloseable {
     // ---- faults
 
     /**
-     * Lets a client's session expire as if it had been silent for the whole timeout, but at once. First the client
-     * finds out by its own clock: its leases are lost, and {@code onLost} is called. A moment later the server ends the
-     * session and gives its locks to others. Then the client may open a new session.
+     * Expires a client's session immediately, with the same order of events as a real timeout. First the client's
+     * leases become invalid and {@code onLost} is invoked. Then the server closes the session and grants its locks to
+     * the next waiters. Finally the client can open a new session.
      *
-     * @throws IllegalArgumentException if this server did not make the client
+     * @throws IllegalArgumentException if this server did not create the client
      */
     public void expireSession(LockClient client) {
         sessions.expire(member(client));
     }
 
-    /** The same for a configuration client. */
+    /** Expires the session of a configuration client, like {@link #expireSession(LockClient)}. */
     public void expireSession(ConfigClient client) {
         sessions.expire(member(client));
     }
 
     /**
-     * Ends the session of any client, ZooKeeper's own or Curator's too. The client learns of that from the server, so
-     * for a moment it may still believe that it has its locks. For a real timeout, use {@link Line#partition}.
+     * Closes the session of any client, including ZooKeeper and Curator clients. The server notifies the client
+     * afterwards, so its leases may briefly appear valid. To simulate a real timeout, use {@link Line#partition}.
      *
-     * @throws IllegalStateException if there is no such session
+     * @throws IllegalStateException if the session does not exist
      */
     public void expireSession(long sessionId) {
         sessions.expire(sessionId);
     }
 
-    /**
-     * The servers stand still until {@link #thaw}: connections stay open, nothing is answered, and the servers' clocks
-     * stand still.
-     */
+    /** Pauses the servers and their clocks until {@link #thaw}. Connections stay open, but receive no responses. */
     public void freeze() {
         network.freeze(null);
     }
 
-    /** As {@link #freeze()}, but ends by itself after this time. Returns at once. */
+    /** Pauses the servers like {@link #freeze()} and resumes them after {@code time}. Returns immediately. */
     public void freeze(Duration time) {
         network.freeze(time);
     }
 
-    /** Does {@link Line#freeze()} to the line of this client. */
+    /** Calls {@link Line#freeze()} on the client's line. */
     public void freeze(LockClient client) {
         line(client).freeze();
     }
 
-    /** Ends {@link #freeze()}. */
+    /** Resumes the servers after {@link #freeze()}. */
     public void thaw() {
         network.thaw();
     }
 
-    /** Does {@link Line#partition()} to the line of this client. */
+    /** Calls {@link Line#partition()} on the client's line. */
     public void partition(LockClient client) {
         line(client).partition();
     }
 
-    /** Does {@link Line#partition()} to the line of this client. */
+    /** Calls {@link Line#partition()} on the client's line. */
     public void partition(ConfigClient client) {
         line(client).partition();
     }
 
-    /** Ends all faults of lines, and {@link #freeze()}. Servers that were stopped stay stopped. */
+    /** Clears the faults of all lines and resumes paused servers. Stopped servers stay stopped. */
     public void heal() {
         network.heal();
     }
 
     /**
-     * Stops the leader; it does not tell the others. {@link #start()} brings it back.
+     * Stops the leader without notifying the other servers. {@link #start()} restarts it.
      *
-     * @return its id
+     * @return the ID of the stopped server
      * @throws IllegalStateException if there is only one server
      */
     public int killLeader() {
@@ -315,7 +313,7 @@ public final class LatchkeyServer implements AutoCloseable {
         try {
             if (ensemble.nodes().size() == 1) {
                 throw new IllegalStateException(
-                        "one server has no other that could lead: ask for three, or use stop()");
+                        "a single server has no follower that could become the leader; start three servers, or use stop()");
             }
             Node leader = ensemble.awaitLeader();
             ensemble.stop(leader);
@@ -325,20 +323,19 @@ public final class LatchkeyServer implements AutoCloseable {
         }
     }
 
-    /** The id of the leader. Waits until there is one. */
+    /** Waits until there is a leader and returns its ID. */
     public int awaitLeader() {
         return ensemble.awaitLeader().id;
     }
 
     // ---- life
 
-    /** Starts the servers that are stopped, with all their data, and returns when all of them serve. */
+    /** Restarts the stopped servers with their data, and waits until all servers are serving. */
     public void start() {
         lifecycle.lock();
         try {
             if (closed) {
-                throw new IllegalStateException(
-                        "a server that is closed does not start again; stop() would have kept it");
+                throw new IllegalStateException("a closed server cannot be restarted; use stop() instead of close()");
             }
             ensemble.startAll();
         } finally {
@@ -346,7 +343,7 @@ public final class LatchkeyServer implements AutoCloseable {
         }
     }
 
-    /** Stops all servers. Connections are refused; addresses and data stay. */
+    /** Stops all servers, so that connections are refused. Addresses and data are retained. */
     public void stop() {
         lifecycle.lock();
         try {
@@ -356,16 +353,13 @@ public final class LatchkeyServer implements AutoCloseable {
         }
     }
 
-    /** Ends all faults and starts all servers: {@link #heal} and {@link #start}. The data stay. */
+    /** Calls {@link #heal} and {@link #start}. Data is retained. */
     public void restore() {
         heal();
         start();
     }
 
-    /**
-     * The open sessions of clients that this server has not made itself. For each there is one line of text: on which
-     * line it is, and what it holds.
-     */
+    /** Describes each open session of a client that this server did not create, with its line and its locks. */
     public List<String> openSessions() {
         Map<Long, Line> lineBySession = network.lineBySession();
         return sessions.describe(id -> {
@@ -374,17 +368,16 @@ public final class LatchkeyServer implements AutoCloseable {
         });
     }
 
-    /** False while one of the servers is stopped. */
+    /** Returns whether all servers are running. */
     public boolean running() {
         return ensemble.allUp();
     }
 
     /**
-     * Ends all faults, closes the clients that this server has made, then stops for good and drops the data. May be
-     * repeated.
+     * Clears all faults, closes the clients created by this server, stops the servers and discards the data.
+     * Idempotent.
      *
-     * @throws IllegalStateException after everything is closed, if a server had stopped by itself, or a client could
-     *                               not be closed
+     * @throws IllegalStateException after closing everything, if a server had failed or a client could not be closed
      */
     @Override
     public void close() {
@@ -425,9 +418,9 @@ public final class LatchkeyServer implements AutoCloseable {
             Class.forName(SINCE_NETTY_4_2, false, LatchkeyServer.class.getClassLoader());
         } catch (ClassNotFoundException e) {
             throw new IllegalStateException(
-                    "latchkey-test needs Netty 4.2, and the class path has an older one. Spring Boot 3 sets the version: "
-                            + "give the property netty.version in your build another value, like 4.2.20.Final, or import "
-                            + "io.netty:netty-bom of that version before spring-boot-dependencies",
+                    "latchkey-test requires Netty 4.2, but the classpath contains an older version. Spring Boot 3"
+                            + " manages the Netty version: set the netty.version property to 4.2.20.Final or later, or import that"
+                            + " io.netty:netty-bom before spring-boot-dependencies",
                     e);
         }
     }

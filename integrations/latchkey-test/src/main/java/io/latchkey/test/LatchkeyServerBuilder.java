@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** The options of a {@link LatchkeyServer}. One thread. */
+/** Builder for {@link LatchkeyServer}. Not thread-safe. */
 public final class LatchkeyServerBuilder {
     private int servers = Setup.USUAL.servers();
     private Duration sessionTimeoutMin = Setup.USUAL.sessionTimeoutMin();
@@ -15,36 +15,36 @@ public final class LatchkeyServerBuilder {
 
     LatchkeyServerBuilder() {}
 
-    /** The number of servers: 1, which is the default, or 3. */
+    /** Sets the number of servers: 1 (default) or 3. */
     public LatchkeyServerBuilder servers(int count) {
         this.servers = count;
         return this;
     }
 
-    /** The limits of session timeouts. What clients wish is raised or lowered to these; 500 ms to 1 min by default. */
+    /** Sets the range to which requested session timeouts are clamped. Default: 500 ms to 1 minute. */
     public LatchkeyServerBuilder sessionTimeouts(Duration min, Duration max) {
         this.sessionTimeoutMin = min;
         this.sessionTimeoutMax = max;
         return this;
     }
 
-    /** The session timeout of the clients that the server makes; 2 s by default, if the limits allow it. */
+    /** Sets the session timeout of clients created by the server. Default: 2 seconds, clamped to the allowed range. */
     public LatchkeyServerBuilder clientTimeout(Duration timeout) {
         this.clientTimeout = timeout;
         return this;
     }
 
-    /** The length of the engine's ticks, 1 ms to 1 s; 20 ms by default. Silent sessions end up to ten ticks late. */
+    /** Sets the engine tick, from 1 ms to 1 second. Sessions expire up to ten ticks late. Default: 20 ms. */
     public LatchkeyServerBuilder tick(Duration length) {
         this.tick = length;
         return this;
     }
 
     /**
-     * Opens a port for TLS too, whose address is {@link LatchkeyServer#tlsConnectString()}.
+     * Opens an additional TLS port; see {@link LatchkeyServer#tlsConnectString()}.
      *
-     * @param certificate of the server, for {@code 127.0.0.1}, in PEM
-     * @param key its private key, in PEM
+     * @param certificate the server certificate for {@code 127.0.0.1}, in PEM format
+     * @param key its private key, in PEM format
      */
     public LatchkeyServerBuilder tls(Path certificate, Path key) {
         this.certificate = new Setup.Certificate(certificate, key);
@@ -52,10 +52,10 @@ public final class LatchkeyServerBuilder {
     }
 
     /**
-     * Starts the server.
+     * Starts the servers and waits until they are serving.
      *
-     * @throws IllegalArgumentException if an option is out of range, or if options contradict each other
-     * @throws IllegalStateException if the server does not start
+     * @throws IllegalArgumentException if an option is out of range or conflicts with another
+     * @throws IllegalStateException if a server fails to start
      */
     public LatchkeyServer start() {
         return LatchkeyServer.start(setup());
@@ -107,19 +107,22 @@ public final class LatchkeyServerBuilder {
         record Certificate(Path certificate, Path key) {}
 
         Setup {
-            check(servers == 1 || servers == 3, "servers are 1 or 3, not " + servers);
+            check(servers == 1 || servers == 3, "the number of servers must be 1 or 3, but is " + servers);
             check(
                     sessionTimeoutMin.toMillis() >= 1 && sessionTimeoutMax.compareTo(DAY) <= 0,
-                    "session timeouts are 1 ms to a day, not " + sessionTimeoutMin + " to " + sessionTimeoutMax);
+                    "session timeouts must be between 1 ms and one day, but are " + sessionTimeoutMin + " to "
+                            + sessionTimeoutMax);
             check(
                     sessionTimeoutMin.compareTo(sessionTimeoutMax) <= 0,
-                    "the shortest session timeout, " + sessionTimeoutMin + ", is longer than the longest, "
+                    "the minimum session timeout, " + sessionTimeoutMin + ", must not exceed the maximum, "
                             + sessionTimeoutMax);
-            check(tick.toMillis() >= 1 && tick.toMillis() <= 1_000, "a tick is 1 ms to 1 s, not " + tick);
+            check(
+                    tick.toMillis() >= 1 && tick.toMillis() <= 1_000,
+                    "the tick must be between 1 ms and 1 s, but is " + tick);
             check(
                     clientTimeout.compareTo(sessionTimeoutMin) >= 0 && clientTimeout.compareTo(sessionTimeoutMax) <= 0,
-                    "the session timeout of clients, " + clientTimeout + ", is not within " + sessionTimeoutMin + " to "
-                            + sessionTimeoutMax);
+                    "the client session timeout must be between " + sessionTimeoutMin + " and " + sessionTimeoutMax
+                            + ", but is " + clientTimeout);
         }
 
         private static void check(boolean holds, String problem) {

@@ -9,7 +9,7 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * The tests of this class have a server. Methods get it, and clients of it, as parameters:
+ * Provides a {@link LatchkeyServer} to a JUnit test class. The server and its clients are injected as parameters:
  *
  * <pre>{@code
  * @LatchkeyTest
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * }
  * }</pre>
  *
- * <p>See {@link LatchkeyExtension} for what can be injected and how long it lives.
+ * <p>See {@link LatchkeyExtension} for the supported parameters and their lifecycles.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
@@ -34,14 +34,12 @@ public @interface LatchkeyTest {
     /** The number of servers: 1 or 3. */
     int servers() default 1;
 
-    /**
-     * Whether each test has a new server of its own. Otherwise all tests of the class share one server and its data.
-     */
+    /** Whether each test has a new server. By default, all tests of the class share one server and its data. */
     boolean perMethod() default false;
 
-    /** The session timeout of injected clients, in milliseconds: 100 ms to 1 h. */
+    /** The session timeout of injected clients in milliseconds, from 100 ms to 1 hour. */
     long sessionTimeoutMillis() default 2_000;
 
-    /** What to do about clients that tests have opened themselves and left open. */
+    /** The action for clients that tests opened and left open. */
     Leaks leaks() default Leaks.REPORT;
 }

@@ -1,10 +1,10 @@
 package io.latchkey.test;
 
-/** What to do about clients that tests have opened themselves and left open at the end. */
+/** The action for clients that tests opened and left open. */
 public enum Leaks {
-    /** Lists them in the log and in the report of JUnit. */
+    /** Lists them in the log and the JUnit report. */
     REPORT,
-    /** Lets the test class fail, or the test if each test has a server of its own. */
+    /** Fails the test class, or the test if each test has its own server. */
     FAIL,
     /** Ignores them. */
     IGNORE

@@ -20,9 +20,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A way from clients to the servers. It has ports of its own, so it can be cut or frozen while other lines go on. Each
- * client that a {@link LatchkeyServer} makes has one. {@link LatchkeyServer#line(String)} gives others, for clients
- * that other code makes. Any thread may use it; methods return when they have taken effect.
+ * A proxy between clients and the servers, into which network faults can be injected without affecting other lines.
+ * Each client created by a {@link LatchkeyServer} has one, and {@link LatchkeyServer#line(String)} creates lines for
+ * other clients. Thread-safe. Methods return after they have taken effect.
  */
 public final class Line {
     private static final String HOST = "127.0.0.1";
@@ -118,36 +118,39 @@ public final class Line {
         List.copyOf(connections).forEach(connection -> connection.setFrozen(network.dialer, frozen));
     }
 
-    /** The name, for messages. */
+    /** Returns the name of the line. */
     public String name() {
         return name;
     }
 
-    /** The connect string for a client on this line: one address for each server. The addresses never change. */
+    /** Returns the connect string of this line, with one address per server. The addresses never change. */
     public String connectString() {
         return ports.stream().map(server -> HOST + ":" + server.actualPort()).collect(Collectors.joining(","));
     }
 
-    /** The session that was last opened or taken up on this line. It may have ended since. */
+    /** Returns the ID of the session that was last opened or resumed on this line. It may have ended since. */
     public OptionalLong sessionId() {
         long id = session;
         return id == 0 ? OptionalLong.empty() : OptionalLong.of(id);
     }
 
-    /** Cuts all connections and refuses new ones, until {@link #heal}. The servers go on. */
+    /** Closes all connections and refuses new ones until {@link #heal}. The servers keep running. */
     public void partition() {
-        network.run("cutting line " + name, () -> {
+        network.run("partitioning line " + name, () -> {
             refusing = true;
             List.copyOf(connections).forEach(LineConnection::cut);
         });
     }
 
-    /** Stops all data until {@link #heal}. Connections stay open, and new ones are accepted. The servers go on. */
+    /**
+     * Blocks all traffic until {@link #heal}. Connections stay open, new ones are accepted, and the servers keep
+     * running.
+     */
     public void freeze() {
         stop(null);
     }
 
-    /** As {@link #freeze()}, but ends by itself after this time. Returns at once. */
+    /** Blocks traffic like {@link #freeze()} and resumes it after {@code time}. Returns immediately. */
     public void freeze(Duration time) {
         stop(time);
     }
@@ -159,7 +162,7 @@ public final class Line {
         });
     }
 
-    /** Ends all faults of this line. */
+    /** Clears all faults of this line. */
     public void heal() {
         network.run("healing line " + name, this::endFaults);
     }

@@ -47,7 +47,7 @@ final class Node {
         try {
             this.config = ServerConfig.of(SettingsLoader.load(null, Map.of(), settings(id, setup, peers)));
         } catch (ConfigException e) {
-            throw new IllegalStateException("the server does not take its settings: " + e.getMessage(), e);
+            throw new IllegalStateException("invalid server settings: " + e.getMessage(), e);
         }
     }
 

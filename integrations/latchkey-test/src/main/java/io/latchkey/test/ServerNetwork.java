@@ -54,7 +54,7 @@ final class ServerNetwork {
             throw new IllegalStateException(what + ": the server is closed");
         }
         if (Context.isOnEventLoopThread()) {
-            throw new IllegalStateException(what + " waits for a moment, which an event loop must not");
+            throw new IllegalStateException(what + " blocks and must not be called on an event loop");
         }
         Promise<T> done = Promise.promise();
         try {
@@ -94,7 +94,7 @@ final class ServerNetwork {
     void add(Line line) {
         if (lines.size() >= LINES_MAX) {
             throw new IllegalStateException(
-                    "there are " + LINES_MAX + " lines already: does the test close the clients that it asks for?");
+                    "the limit of " + LINES_MAX + " lines is reached; check that the test closes its clients");
         }
         lines.add(line);
     }
@@ -115,7 +115,7 @@ final class ServerNetwork {
 
     /** Any other thread. */
     Map<Long, Line> lineBySession() {
-        return call("asking who is there", () -> Future.succeededFuture(Map.copyOf(lineBySession)));
+        return call("listing sessions", () -> Future.succeededFuture(Map.copyOf(lineBySession)));
     }
 
     /** Loop. */

@@ -79,7 +79,7 @@ final class TestClients {
         try {
             member.client().close();
         } catch (Exception e) {
-            throw new IllegalStateException("client " + member.name() + " does not close: " + e.getMessage(), e);
+            throw new IllegalStateException("cannot close client " + member.name() + ": " + e.getMessage(), e);
         } finally {
             member.line().close();
         }

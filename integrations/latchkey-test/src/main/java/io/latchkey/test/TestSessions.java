@@ -39,7 +39,7 @@ record TestSessions(Ensemble ensemble) {
         OptionalLong id = client.line().sessionId();
         Session session = id.isEmpty() ? null : tree().session(id.getAsLong());
         if (session == null) {
-            throw new IllegalStateException("client " + client.name() + " has no session that could expire; it is "
+            throw new IllegalStateException("client " + client.name() + " has no session to expire; its state is "
                     + client.state().get());
         }
         Duration timeout = Duration.ofMillis(session.timeoutMs());
@@ -47,7 +47,7 @@ record TestSessions(Ensemble ensemble) {
         try {
             client.clock().skip(timeout);
             Waits.until(
-                    "the end of the session for client " + client.name(),
+                    "session expiry of client " + client.name(),
                     () -> over(client.state().get()));
             Duration margin = timeout.dividedBy(MARGIN_PARTS);
             Waits.pass(margin.compareTo(MARGIN_MAX) < 0 ? margin : MARGIN_MAX);
@@ -67,11 +67,11 @@ record TestSessions(Ensemble ensemble) {
      * @throws IllegalStateException if there is no such session
      */
     void expire(long id) {
-        String what = "ending session 0x" + Long.toHexString(id);
+        String what = "expiring session 0x" + Long.toHexString(id);
         ZabServer engine = leader();
         if (tree(engine).session(id) == null) {
             throw new IllegalStateException(
-                    "there is no session 0x" + Long.toHexString(id) + "; it has ended, or never was");
+                    "session 0x" + Long.toHexString(id) + " not found; it has expired or never existed");
         }
         AnswerListener listener = new AnswerListener();
         engine.subscribe(listener);

@@ -68,13 +68,13 @@ final class TestUsers {
         try {
             answer = http.send(request.build(), BodyHandlers.ofString());
         } catch (IOException e) {
-            throw new IllegalStateException("the server does not answer: is it stopped?", e);
+            throw new IllegalStateException("the server is not responding; check that it has not been stopped", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted while the server changes " + path, e);
+            throw new IllegalStateException("interrupted while updating " + path, e);
         }
         if (answer.statusCode() / 100 != 2) {
-            throw new IllegalArgumentException("the server refuses " + path + ": " + answer.body());
+            throw new IllegalArgumentException("the server rejected " + path + ": " + answer.body());
         }
         return new JsonObject(answer.body());
     }

@@ -50,11 +50,11 @@ final class Waits {
     }
 
     private static IllegalStateException late(String what) {
-        return new IllegalStateException(what + " takes longer than " + LIMIT_SECONDS + " s");
+        return new IllegalStateException(what + " timed out after " + LIMIT_SECONDS + " s");
     }
 
     private static IllegalStateException interrupted(String what) {
         Thread.currentThread().interrupt();
-        return new IllegalStateException("interrupted: " + what + " was under way");
+        return new IllegalStateException("interrupted during " + what);
     }
 }

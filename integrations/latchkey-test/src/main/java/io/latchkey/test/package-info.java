@@ -1,6 +1,6 @@
 /**
- * The server inside a test: {@link io.latchkey.test.LatchkeyServer} runs it in memory, and can cause the faults of
- * networks and machines. {@link io.latchkey.test.LatchkeyTest} gives it to a JUnit test.
+ * An embedded server for tests. {@link io.latchkey.test.LatchkeyServer} runs in memory and injects network and server
+ * faults, and {@link io.latchkey.test.LatchkeyTest} provides it to JUnit tests.
  */
 @NullMarked
 package io.latchkey.test;

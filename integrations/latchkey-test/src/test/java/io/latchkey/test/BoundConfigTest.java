@@ -72,9 +72,7 @@ class BoundConfigTest {
             ConfigValue<Range> range = stock.bind("range", Range.class);
             Waiting.get(admin.publish("stock/range.max", "a secret word"));
             Waiting.until("it is refused", () -> !stock.refused().isEmpty());
-            Waiting.until(
-                    "it is told",
-                    () -> delivery(server, "stock").contains("range.max is not a whole number of 32 bits"));
+            Waiting.until("it is told", () -> delivery(server, "stock").contains("range.max is not a 32-bit integer"));
             assertThat(delivery(server, "stock")).doesNotContain("secret");
             assertThat(range.get()).isEqualTo(new Range(5, 10));
 

@@ -219,7 +219,7 @@ class LatchkeyExtensionTest {
     @Test
     void a_server_of_each_test_cannot_be_had_before_the_first() {
         assertThat(run(TooEarly.class, false).failure("LatchkeyExtensionTest$TooEarly"))
-                .contains("there is no server yet for parameter 'server'", "@BeforeEach");
+                .contains("no server is running yet for parameter 'server'", "@BeforeEach");
     }
 
     // ---- fields

@@ -69,18 +69,18 @@ class LatchkeyServerTest {
     void what_is_wrong_is_said() {
         assertThatThrownBy(() -> LatchkeyServer.builder().servers(2).start())
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("servers are 1 or 3, not 2");
+                .hasMessage("must be 1 or 3, but is 2");
         assertThatThrownBy(() -> LatchkeyServer.builder()
                         .sessionTimeouts(Duration.ofSeconds(2), Duration.ofSeconds(1))
                         .start())
-                .hasMessageContaining("is longer than the longest");
+                .hasMessageContaining("must not exceed the maximum");
         assertThatThrownBy(() ->
                         LatchkeyServer.builder().tick(Duration.ofSeconds(2)).start())
-                .hasMessageContaining("a tick is 1 ms to 1 s");
+                .hasMessageContaining("the tick must be between 1 ms and 1 s");
         assertThatThrownBy(() -> LatchkeyServer.builder()
                         .clientTimeout(Duration.ofMillis(100))
                         .start())
-                .hasMessageContaining("is not within");
+                .hasMessageContaining("must be between");
     }
 
     @Test

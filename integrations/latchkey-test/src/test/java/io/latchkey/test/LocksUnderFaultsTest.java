@@ -194,14 +194,14 @@ class LocksUnderFaultsTest {
         try (LockClient stranger = LockClient.connect(server.connectString())) {
             assertThatThrownBy(() -> server.partition(stranger))
                     .isInstanceOf(IllegalArgumentException.class)
-                    .hasMessageContaining("was not made by this server")
+                    .hasMessageContaining("was not created by this server")
                     .hasMessageContaining("connectString(name)");
         }
         assertThatThrownBy(() -> server.expireSession(42))
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessageContaining("no session 0x2a");
+                .hasMessageContaining("session 0x2a not found");
         assertThatThrownBy(server::killLeader)
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessageContaining("ask for three");
+                .hasMessageContaining("start three servers");
     }
 }

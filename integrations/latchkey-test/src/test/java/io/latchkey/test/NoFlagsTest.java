@@ -48,7 +48,7 @@ class NoFlagsTest {
         Process process = start(1, classPath().replaceAll("[^:]*/netty-transport-4[^:]*", ""));
         String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor()).as(said).isNotZero();
-        assertThat(said).contains("IllegalStateException: latchkey-test needs Netty 4.2", "netty.version");
+        assertThat(said).contains("IllegalStateException: latchkey-test requires Netty 4.2", "netty.version");
     }
 
     private static String java(int servers) throws IOException, InterruptedException {

@@ -23,7 +23,8 @@ class RefusedValuesTest {
             view.value("limit", Integer.class, 1);
             view.value("limit", Duration.class, Duration.ZERO);
             Waiting.get(admin.publish("types/limit", "5s"));
-            Waiting.until("it is refused", () -> view.refused().equals(Map.of("limit", "can't be read as Integer")));
+            Waiting.until(
+                    "it is refused", () -> view.refused().equals(Map.of("limit", "cannot be converted to Integer")));
             Waiting.get(admin.remove("types/limit"));
             Waiting.until("nothing is refused", () -> view.refused().isEmpty());
         }

@@ -218,7 +218,8 @@ class StockSpringConfigTest {
                     .join();
             String uri = closed.httpUrl() + "/spring";
             String header = "--spring.cloud.config.headers.authorization=Bearer ";
-            assertThatThrownBy(() -> runAt(uri, "shop", header + "wrong")).hasStackTraceContaining("that is no token");
+            assertThatThrownBy(() -> runAt(uri, "shop", header + "wrong"))
+                    .hasStackTraceContaining("neither an access token nor the admin key");
             try (ConfigurableApplicationContext context =
                     runAt(uri, "shop", header + closed.addToken("shop", "service"))) {
                 assertThat(context.getBean(Pool.class).getMax()).isEqualTo(20);

@@ -48,9 +48,9 @@ public final class ConfigViewMetrics implements MeterBinder {
                 .tags(prefix)
                 .strongReference(true)
                 .register(registry);
-        count(WhyUnused.REFUSED, "Keys with a value that the application can't use", prefix, registry);
-        count(WhyUnused.OVERRIDDEN, "Keys for which another source of the application counts more", prefix, registry);
-        count(WhyUnused.RESTART, "Keys with a value that the application uses after a restart", prefix, registry);
+        count(WhyUnused.REFUSED, "Keys whose published value the application rejected", prefix, registry);
+        count(WhyUnused.OVERRIDDEN, "Keys that are overridden by another property source", prefix, registry);
+        count(WhyUnused.RESTART, "Keys whose published value takes effect after a restart", prefix, registry);
         Gauge.builder(
                         "latchkey.client.config.unconfirmed",
                         view,
@@ -60,7 +60,7 @@ public final class ConfigViewMetrics implements MeterBinder {
                 .strongReference(true)
                 .register(registry);
         MultiGauge versions = MultiGauge.builder("latchkey.client.config.version")
-                .description("Version of a key that the application has")
+                .description("Version of a key that the application has received")
                 .tags(prefix)
                 .register(registry);
         ReentrantLock turn = new ReentrantLock(); // so that the last update to end has the newest keys

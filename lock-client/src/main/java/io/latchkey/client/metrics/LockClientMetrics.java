@@ -15,34 +15,30 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * What a client does with locks and semaphores, as meters:
+ * Micrometer meters for the locks and semaphores of one client. Thread-safe.
  *
  * <pre>{@code
  * new LockClientMetrics(client).bindTo(registry);
  * }</pre>
  *
- * <table>
- * <caption>Meters</caption>
- * <tr><td>{@code latchkey.client.locks.held}</td><td>held now</td></tr>
- * <tr><td>{@code latchkey.client.locks.waiting}</td><td>waited for now</td></tr>
- * <tr><td>{@code latchkey.client.locks.wait}</td><td>how long it took to get those that were granted</td></tr>
- * <tr><td>{@code latchkey.client.locks.lost}</td><td>lost ones, by {@code reason}</td></tr>
- * </table>
+ * <ul> <li>{@code latchkey.client.locks.held}: number of locks held <li>{@code latchkey.client.locks.waiting}: number
+ * of waiting requests <li>{@code latchkey.client.locks.wait}: wait time of granted requests <li>{@code
+ * latchkey.client.locks.lost}: number of lost leases, by {@code reason} </ul>
  */
 public final class LockClientMetrics implements MeterBinder {
     private final Supplier<LockUsage> usage;
     private final List<Tag> tags;
 
     /**
-     * Meters of one client.
+     * Creates the meters for a client; {@link #bindTo} registers them.
      *
-     * @param tags tell several clients of one application apart
+     * @param tags distinguish several clients in one application
      */
     public LockClientMetrics(LockClient client, Tag... tags) {
         this(client::usage, tags);
     }
 
-    /** Meters of a client that may not exist yet. */
+    /** Creates the meters for a client that may not exist yet. */
     public LockClientMetrics(Supplier<LockUsage> usage, Tag... tags) {
         this.usage = usage;
         this.tags = List.of(tags);
@@ -56,7 +52,7 @@ public final class LockClientMetrics implements MeterBinder {
                 .strongReference(true) // the others live as long as this one
                 .register(registry);
         Gauge.builder("latchkey.client.locks.waiting", usage, f -> f.get().waiting())
-                .description("Locks that the application waits for")
+                .description("Locks that the application is waiting for")
                 .tags(tags)
                 .register(registry);
         FunctionTimer.builder(
@@ -65,13 +61,13 @@ public final class LockClientMetrics implements MeterBinder {
                         f -> f.get().granted(),
                         f -> f.get().waited().toNanos(),
                         TimeUnit.NANOSECONDS)
-                .description("Time from asking for a lock to having it")
+                .description("Time from requesting a lock until it is granted")
                 .tags(tags)
                 .register(registry);
         for (LossReason reason : LossReason.values()) {
             FunctionCounter.builder(
                             "latchkey.client.locks.lost", usage, f -> f.get().lost(reason))
-                    .description("Locks that were lost before they were given back")
+                    .description("Locks that were lost before they were released")
                     .tags(tags)
                     .tag("reason", reason.name().toLowerCase(Locale.ROOT))
                     .register(registry);

@@ -1,4 +1,4 @@
-/** Figures of the clients for Micrometer, for applications that have it. */
+/** Micrometer metrics for the clients. Requires Micrometer on the classpath. */
 @NullMarked
 package io.latchkey.client.metrics;
 

@@ -5,18 +5,18 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Where the servers are: {@code host:port[,host:port...][/chroot]}. A missing port is 2181; an IPv6 address stands in
- * brackets.
+ * The server addresses of a cluster: {@code host:port[,host:port...][/chroot]}. The default port is 2181, and IPv6
+ * addresses must be enclosed in brackets.
  *
- * @param hosts  the servers, at least one, in the order given
- * @param chroot the path under which everything happens, "" or like {@code /app}
+ * @param hosts at least one server, in the given order
+ * @param chroot the root path of all operations, such as {@code /app}, or the empty string
  */
 public record ConnectString(List<HostPort> hosts, String chroot) {
 
-    /** The port that ZooKeeper clients assume. */
+    /** The default ZooKeeper client port. */
     public static final int DEFAULT_PORT = 2181;
 
-    /** One server. */
+    /** The address of one server. */
     public record HostPort(String host, int port) {
         @Override
         public String toString() {
@@ -29,15 +29,14 @@ public record ConnectString(List<HostPort> hosts, String chroot) {
     }
 
     /**
-     * Reads a connect string.
+     * Parses a connect string.
      *
-     * @throws IllegalArgumentException naming the part that is wrong
+     * @throws IllegalArgumentException if it is malformed
      */
     public static ConnectString parse(String text) {
         if (text.contains("://")) {
             throw new IllegalArgumentException("connect string '" + text
-                    + "': want host:port[,host:port], not a URL; the port is that for clients," + " usually "
-                    + DEFAULT_PORT);
+                    + "' must be host:port[,host:port], not a URL; use the client port, usually " + DEFAULT_PORT);
         }
         int slash = text.indexOf('/');
         String servers = slash < 0 ? text : text.substring(0, slash);
@@ -58,14 +57,15 @@ public record ConnectString(List<HostPort> hosts, String chroot) {
     private static HostPort parseServer(String server, String text) {
         if (server.isEmpty()) {
             throw new IllegalArgumentException(
-                    "connect string '" + text + "': empty server, want host:port[,host:port]");
+                    "connect string '" + text + "' contains an empty server; it must be host:port[,host:port]");
         }
         String host = server;
         String port = "";
         if (server.startsWith("[")) {
             int end = server.indexOf(']');
             if (end < 0 || (end + 1 < server.length() && server.charAt(end + 1) != ':')) {
-                throw new IllegalArgumentException("connect string '" + text + "': want [address]:port, not " + server);
+                throw new IllegalArgumentException(
+                        "connect string '" + text + "': " + server + " must have the form [address]:port");
             }
             host = server.substring(1, end);
             port = end + 1 < server.length() ? server.substring(end + 2) : "";
@@ -74,7 +74,7 @@ public record ConnectString(List<HostPort> hosts, String chroot) {
             port = server.substring(server.indexOf(':') + 1);
         }
         if (host.isBlank()) {
-            throw new IllegalArgumentException("connect string '" + text + "': no host in '" + server + "'");
+            throw new IllegalArgumentException("connect string '" + text + "': missing host in '" + server + "'");
         }
         boolean bare = server.equals(host) || server.endsWith("]");
         return new HostPort(host, bare ? DEFAULT_PORT : parsePort(port, text));
@@ -87,12 +87,13 @@ public record ConnectString(List<HostPort> hosts, String chroot) {
                 return number;
             }
         } catch (NumberFormatException e) {
-            throw new IllegalArgumentException("connect string '" + text + "': '" + port + "' is not a port", e);
+            throw new IllegalArgumentException("connect string '" + text + "': invalid port '" + port + "'", e);
         }
-        throw new IllegalArgumentException("connect string '" + text + "': port " + port + " is not in 1..65535");
+        throw new IllegalArgumentException(
+                "connect string '" + text + "': port " + port + " must be between 1 and 65535");
     }
 
-    /** The servers as text, for messages. */
+    /** Returns the server addresses as text, for messages. */
     public String servers() {
         return String.join(",", hosts.stream().map(HostPort::toString).toList());
     }

@@ -2,21 +2,21 @@ package io.latchkey.client.session;
 
 import java.util.concurrent.Executor;
 
-/** One thread that runs everything of a client in turn. {@link #execute} may be called from any thread. */
+/** The event loop of a client: one thread that runs its tasks sequentially. {@link #execute} is thread-safe. */
 public interface Loop extends Executor {
 
-    /** A timer that can be called off. */
+    /** A cancellable timer. */
     interface Timer {
-        /** Calls it off; does nothing when it has fired. Loop only. */
+        /** Cancels the timer, unless it has fired. Must be called on the loop. */
         void cancel();
     }
 
-    /** Whether the caller is on the loop. */
+    /** Returns whether the current thread is the loop's thread. */
     boolean isCurrent();
 
-    /** Runs a task once on the loop after at least the given time. Loop only. */
+    /** Runs a task once after at least the given delay. Must be called on the loop. */
     Timer after(long millis, Runnable task);
 
-    /** Runs a task on the loop again and again. Loop only. */
+    /** Runs a task periodically. Must be called on the loop. */
     Timer every(long millis, Runnable task);
 }

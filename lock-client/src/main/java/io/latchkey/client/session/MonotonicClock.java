@@ -1,12 +1,12 @@
 package io.latchkey.client.session;
 
-/** Time that only goes forward; the one source of every deadline. Safe to read from any thread. */
+/** The monotonic time source of all client deadlines. Thread-safe. */
 @FunctionalInterface
 public interface MonotonicClock {
-    /** Nanoseconds since some fixed moment. */
+    /** Returns the nanoseconds since an arbitrary fixed origin. */
     long nanos();
 
-    /** The machine's own. */
+    /** Returns the clock backed by {@link System#nanoTime}. */
     static MonotonicClock system() {
         return System::nanoTime;
     }

@@ -8,9 +8,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The event loop a client lives on. By default a client makes its own, with a single daemon thread named
- * {@code latchkey-client}. An application that already has a {@link Vertx} can hand it over with {@link #on}: then the
- * client starts no network thread at all.
+ * The event loop that a client runs on. By default, each client creates one with a daemon thread named {@code
+ * latchkey-client}. An application that has a {@link Vertx} instance can share it with {@link #on}, in which case the
+ * client starts no network thread.
  */
 public final class NetworkLoop implements Loop {
     private static final Logger LOG = LoggerFactory.getLogger(NetworkLoop.class);
@@ -22,24 +22,24 @@ public final class NetworkLoop implements Loop {
     }
 
     /**
-     * Uses one event loop of a Vert.x that the application owns; closing the client leaves it running. Only this method
-     * needs {@code vertx-core}, from 4.5 on, which does not come with the client.
+     * Uses an event loop of the application's Vert.x instance, which stays running when the client is closed. Requires
+     * {@code vertx-core} 4.5 or later, which is not a dependency of the client.
      */
     public static NetworkLoop on(Vertx vertx) {
         return new NetworkLoop(new VertxNetwork(vertx));
     }
 
-    /** Makes a loop of its own, gone when the client closes. */
+    /** Creates a dedicated loop, which stops when the client is closed. */
     public static NetworkLoop own() {
         return new NetworkLoop(new SelectorNetwork());
     }
 
-    /** Uses what carries connections in another way; for tests of the client itself. */
+    /** Uses a custom transport. Intended for this library's tests. */
     public static NetworkLoop over(Network network) {
         return new NetworkLoop(network);
     }
 
-    /** What carries the connections; for the client itself. */
+    /** Returns the transport. For internal use. */
     public Network network() {
         return network;
     }
@@ -51,7 +51,7 @@ public final class NetworkLoop implements Loop {
         }
     }
 
-    /** Runs a task on the loop; returns false, and drops the task, if the loop has stopped. Any thread. */
+    /** Submits a task from any thread. Returns false and discards the task if the loop has stopped. */
     public boolean offer(Runnable task) {
         return network.offer(() -> guarded(task));
     }
@@ -75,11 +75,11 @@ public final class NetworkLoop implements Loop {
         try {
             task.run();
         } catch (RuntimeException e) {
-            LOG.error("a task of the client failed; please report this", e);
+            LOG.error("a client task failed unexpectedly; please report this as a bug", e);
         }
     }
 
-    /** Stops the loop if it is the client's own. Any thread but the loop; waits for at most the given time. */
+    /** Stops a dedicated loop and waits at most {@code waitMillis} for it. Must not be called on the loop. */
     public void shutdown(long waitMillis) {
         network.shutdown(waitMillis);
     }

@@ -1,4 +1,4 @@
-/** What a client runs on, for applications that hand over an event loop of their own. */
+/** Connect strings, clocks and event loops, for applications that run the client on their own event loop. */
 @NullMarked
 package io.latchkey.client.session;
 

@@ -47,11 +47,12 @@ public final class NodeDoubleBarrier implements DDoubleBarrier {
     public NodeDoubleBarrier(ClientCore core, NodeWatches watches, String name, int members) {
         List<String> levels = Arrays.asList(name.split("/", -1));
         if (levels.lastIndexOf(EnterAttempt.READY) > 0) {
-            throw new IllegalArgumentException(
-                    "only the first part of the name '" + name + "' may be '" + EnterAttempt.READY + "'");
+            throw new IllegalArgumentException("'" + EnterAttempt.READY
+                    + "' is reserved and may only be the first segment of the name '" + name + "'");
         }
         if (members < 1 || members > MEMBERS_MAX) {
-            throw new IllegalArgumentException("a barrier for " + members + " members, not 1 to " + MEMBERS_MAX);
+            throw new IllegalArgumentException(
+                    "the number of barrier members must be between 1 and " + MEMBERS_MAX + ", but is " + members);
         }
         this.watches = watches;
         this.at = new NamedNode(core.options().lockRoot(), "_double_barriers", name);
@@ -112,7 +113,7 @@ public final class NodeDoubleBarrier implements DDoubleBarrier {
         protected Step<Optional<Attendance>> next(Folder seen) {
             long created = seen.czxid(own);
             if (created == 0 && since != 0) {
-                throw new LatchkeyException(what + ": the member's node has been removed");
+                throw new LatchkeyException(what + ": the member's znode has been removed");
             } else if (created == 0) {
                 return seen.late()
                         ? new Leave<>(Optional.empty())
@@ -214,7 +215,7 @@ public final class NodeDoubleBarrier implements DDoubleBarrier {
         }
 
         private LeaseLostException wasLost() {
-            return new LeaseLostException(what + ": was not inside any more");
+            return new LeaseLostException(what + ": this member is no longer inside the barrier");
         }
 
         @Override

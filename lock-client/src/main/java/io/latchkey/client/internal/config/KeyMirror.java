@@ -200,7 +200,7 @@ final class KeyMirror {
                 if (outcome.ok()) {
                     report(); // the server may not know yet what this client has
                 } else if (following == current && !isLost(outcome.code())) {
-                    LOG.debug("{} is not pushed: {}", prefix.key(), outcome.code());
+                    LOG.debug("the server does not push {}: {}", prefix.key(), outcome.code());
                     following = null;
                     onUnknown.run();
                 }
@@ -282,8 +282,7 @@ final class KeyMirror {
             }
             if (pushed.replaced()) {
                 LOG.warn(
-                        "{}: the servers have other data than this client has followed, as after a restored backup; everything"
-                                + " is read again",
+                        "{}: the cluster's data has been replaced, for example by a restored backup; reloading all keys",
                         prefix.key());
             }
             if (pushed.first()) {

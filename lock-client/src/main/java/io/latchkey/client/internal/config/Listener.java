@@ -129,8 +129,8 @@ final class Listener {
         boolean news = same && !stuck;
         if (news && now != null) {
             LOG.warn(
-                    "the listener {} of {} has not returned for {} s from the change of {}; it hears of no other change"
-                            + " until it does, and the other listeners go on without it",
+                    "listener {} of {} has been blocked for {} s handling a change of {}; it receives no further changes"
+                            + " until it returns, and other listeners are not affected",
                     listener.getClass().getName(),
                     prefix,
                     seconds,

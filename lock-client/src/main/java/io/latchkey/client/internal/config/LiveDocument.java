@@ -78,7 +78,7 @@ final class LiveDocument implements ConfigDocument {
         String text = stored.text;
         try {
             if (text == null) {
-                throw new UnfitValueException("", stored.fault == null ? "is not text in UTF-8" : stored.fault);
+                throw new UnfitValueException("", stored.fault == null ? "is not valid UTF-8" : stored.fault);
             }
             TextTree tree = parse(text, stored.secret);
             if (cipher != null) {
@@ -100,14 +100,12 @@ final class LiveDocument implements ConfigDocument {
         try {
             return form.read(text);
         } catch (UnfitValueException e) {
-            throw secret
-                    ? new UnfitValueException("", "can't be read with the secrets that its placeholders stand for")
-                    : e;
+            throw secret ? new UnfitValueException("", "cannot be parsed after substituting encrypted values") : e;
         }
     }
 
     private void refuse(Object who, UnfitValueException why) {
-        LOG.warn("{} of {}: {}; keeping the last good value", key, view, why.getMessage());
+        LOG.warn("{} of {}: {}; keeping the last valid value", key, view, why.getMessage());
         view.refuse(who, key, why.getMessage());
     }
 

@@ -59,9 +59,9 @@ final class LiveRecord<T> implements ConfigValue<T> {
             view.refusals.acceptAll(who);
         } catch (UnfitValueException e) {
             refuse(e, Map.of(), first.keys());
-            throw new ConfigFormatException("no " + type.getSimpleName() + " can be made of " + view.prefix() + "/"
-                    + prefix + ": " + e.getMessage()
-                    + (view.state() == ConfigView.State.LOADING ? "; the keys have not been read yet" : ""));
+            throw new ConfigFormatException("cannot bind " + view.prefix() + "/" + prefix + " to "
+                    + type.getSimpleName() + ": " + e.getMessage()
+                    + (view.state() == ConfigView.State.LOADING ? "; the keys have not been loaded yet" : ""));
         }
     }
 
@@ -98,7 +98,7 @@ final class LiveRecord<T> implements ConfigValue<T> {
             view.refusals.acceptAll(who);
             return new Seen<>(now.stamp(), now.keys(), now.keys(), value);
         } catch (UnfitValueException e) {
-            LOG.warn("{} of {} keeps its last good values: {}", prefix, view, e.getMessage());
+            LOG.warn("{} of {} keeps its last valid values: {}", prefix, view, e.getMessage());
             refuse(e, before.bound(), now.keys());
             return new Seen<>(now.stamp(), now.keys(), before.bound(), before.value());
         }

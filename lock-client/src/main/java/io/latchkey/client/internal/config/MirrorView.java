@@ -127,7 +127,7 @@ public final class MirrorView implements ConfigView {
     private void begin() {
         if (!fixed.isEmpty()) {
             LOG.warn(
-                    "{}: the failover file {} sets {}; what is published for these does not count",
+                    "{}: the failover file {} overrides {}; published values of these keys are ignored",
                     prefix.key(),
                     core.options().failoverFile(),
                     fixed.keySet());
@@ -168,7 +168,7 @@ public final class MirrorView implements ConfigView {
             core.onLoop(() -> {
                 if (store.load(saved)) {
                     LOG.warn(
-                            "no server answers: {} has {} keys of the snapshot of {}, until one does",
+                            "no server is reachable: {} uses {} keys from the local snapshot of {} until a server responds",
                             prefix(),
                             saved.keys().size(),
                             saved.written());
@@ -212,7 +212,7 @@ public final class MirrorView implements ConfigView {
             if (e.getCause() instanceof TimeoutException) {
                 throw new ServiceUnavailableException(
                         "configuration " + prefix() + " could not be read within " + atMost.toMillis()
-                                + " ms; last trouble: " + core.session().lastTrouble());
+                                + " ms; last error: " + core.session().lastTrouble());
             }
             throw e;
         }
@@ -258,7 +258,7 @@ public final class MirrorView implements ConfigView {
             if (good != null && good.text != null) {
                 values.put(key, good.text);
             } else if (!Objects.equals(leftOut.put(key, value.zxid), value.zxid)) {
-                LOG.warn("left out: {}", value.whyNoText(prefix() + "/" + key));
+                LOG.warn("skipping a key: {}", value.whyNoText(prefix() + "/" + key));
             }
         });
         leftOut.keySet().retainAll(all.keySet());
@@ -304,7 +304,7 @@ public final class MirrorView implements ConfigView {
     private ConfigFormatException unfit(String key, StoredValue value, Type type) {
         String name = prefix() + "/" + key;
         String text = value.entry(name).value();
-        String shown = value.secret ? "its value" : "'" + shortened(text) + "'";
+        String shown = value.secret ? "the value" : "'" + shortened(text) + "'";
         return new ConfigFormatException("key " + name + ": " + shown + " is not " + Scalars.wanted(type));
     }
 
@@ -326,7 +326,7 @@ public final class MirrorView implements ConfigView {
         if (value.isNews()) {
             // without the value: it may have been published here by mistake, as a password
             LOG.warn(
-                    "key {} of {}: its value can't be read as {}; keeping the last good value",
+                    "key {} of {}: the value cannot be converted to {}; keeping the last valid value",
                     key,
                     this,
                     Scalars.nameOf(type));

@@ -49,8 +49,8 @@ public final class Publication {
     public static CompletableFuture<Integer> put(ClientCore core, KeyPath key, String value, PublishOptions options) {
         byte[] data = value.getBytes(StandardCharsets.UTF_8);
         if (data.length > VALUE_BYTES_MAX) {
-            throw new IllegalArgumentException(
-                    "the value of " + key.key() + " has " + data.length + " bytes, above " + VALUE_BYTES_MAX);
+            throw new IllegalArgumentException("the value of " + key.key() + " has " + data.length
+                    + " bytes, which exceeds the limit of " + VALUE_BYTES_MAX);
         }
         Publication publication = new Publication(core, key, data, options);
         core.onLoop(publication::start);
@@ -60,7 +60,8 @@ public final class Publication {
     /** Removes a key; completes on the loop with whether it existed. */
     public static CompletableFuture<Boolean> remove(ClientCore core, KeyPath key, PublishOptions options) {
         if (options.expectedVersion() == ABSENT) {
-            throw new IllegalArgumentException("key " + key.key() + " can't be removed on condition that it is absent");
+            throw new IllegalArgumentException(
+                    "cannot remove key " + key.key() + " with the condition that it does not exist");
         }
         CompletableFuture<Boolean> removed = new CompletableFuture<>();
         KeyWrites writes = new KeyWrites(core, key, options);
@@ -90,8 +91,8 @@ public final class Publication {
 
     private void start() {
         if (++rounds > ROUNDS_MAX) {
-            result.completeExceptionally(new LatchkeyException(
-                    "key " + key.key() + ": gave up, because others create and delete it all the time"));
+            result.completeExceptionally(new LatchkeyException("key " + key.key()
+                    + ": giving up after repeated conflicts with concurrent creations and deletions"));
         } else if (expectedVersion == ABSENT) {
             create();
         } else {
@@ -156,29 +157,30 @@ public final class Publication {
     }
 
     private static ConfigConflictException conflict(KeyPath key, int expectedVersion, Code code) {
-        String wanted = expectedVersion == ABSENT ? "it to be absent" : "version " + expectedVersion;
-        String found = code == Code.NO_NODE ? "it does not exist" : "it has another version";
+        String wanted = expectedVersion == ABSENT ? "the key to be absent" : "version " + expectedVersion;
+        String found = code == Code.NO_NODE ? "it does not exist" : "it has a different version";
         return new ConfigConflictException("key " + key.key() + ": expected " + wanted + ", but " + found);
     }
 
     static LatchkeyException failure(ClientCore core, KeyPath key, Code code) {
         return switch (code) {
             case UNGUARDED ->
-                new LeaseLostException(
-                        "key " + key.key() + ": the lock that guards it is not held; nothing was changed");
+                new LeaseLostException("key " + key.key() + ": the guarding lock is not held; nothing was changed");
             case CONNECTION_LOST ->
-                new OutcomeUnknownException("key " + key.key()
-                        + ": the connection went before the answer; it may have been changed or not");
+                new OutcomeUnknownException("connection lost while writing key " + key.key()
+                        + "; the write may have been applied, so read the key before retrying");
             case UNAVAILABLE, SESSION_EXPIRED ->
-                new ServiceUnavailableException("key " + key.key() + ": no connection in time; last trouble: "
-                        + core.session().lastTrouble());
+                new ServiceUnavailableException(
+                        "key " + key.key() + ": timed out waiting for a connection; last error: "
+                                + core.session().lastTrouble());
             case CLOSED -> new ServiceUnavailableException("key " + key.key() + ": the client has been closed");
             case NO_AUTH ->
-                new LatchkeyException("key " + key.key() + ": " + code.asAnswer()
-                        + "; or its namespace is reviewed, and takes approved drafts only");
+                new LatchkeyException(
+                        "key " + key.key() + ": " + code.asAnswer() + ", or the namespace requires review");
             case BAD_ARGUMENTS ->
-                new LatchkeyException("key " + key.key() + ": " + code.asAnswer()
-                        + ": the value is too long, or not what its key says; the server's log names the place");
+                new LatchkeyException(
+                        "key " + key.key() + ": " + code.asAnswer()
+                                + ": the value is too large or does not match its declared format; see the server log for details");
             default -> new LatchkeyException("key " + key.key() + ": " + code.asAnswer());
         };
     }
@@ -345,7 +347,7 @@ public final class Publication {
 
         private void versionUnknown(CompletableFuture<Integer> result, Code why) {
             result.completeExceptionally(new OutcomeUnknownException(
-                    "key " + key.key() + ": it was changed, but its new version could not be asked for: " + why));
+                    "key " + key.key() + ": the write was applied, but its new version could not be read: " + why));
         }
     }
 }

@@ -65,7 +65,7 @@ public final class ReleaseAttempt {
         if (++rounds > ROUNDS_MAX) {
             result.completeExceptionally(
                     new LatchkeyException("key " + changes.get(0).key().key()
-                            + ": gave up, because others create and delete keys there all the time"));
+                            + ": giving up after repeated conflicts with concurrent creations and deletions"));
             return;
         }
         Set<String> paths = new LinkedHashSet<>();
@@ -225,10 +225,10 @@ public final class ReleaseAttempt {
     private void conflict(int change) {
         Change wanted = changes.get(change);
         String what = wanted.expectedVersion() == ABSENT
-                ? "it to be absent, but it exists"
-                : "version " + wanted.expectedVersion() + ", but it has another or does not exist";
+                ? "the key to be absent, but it exists"
+                : "version " + wanted.expectedVersion() + ", but the key has a different version or does not exist";
         result.completeExceptionally(new ConfigConflictException(
-                "key " + wanted.key().key() + ": expected " + what + "; nothing of the release was done"));
+                "key " + wanted.key().key() + ": expected " + what + "; no part of the release was applied"));
     }
 
     /** Names the first key, for all. */

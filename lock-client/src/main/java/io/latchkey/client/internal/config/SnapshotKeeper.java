@@ -62,7 +62,7 @@ final class SnapshotKeeper {
     private void written(@Nullable IOException failure) {
         if (failure != null && !failing) {
             LOG.warn(
-                    "{} can't be written; without it the application needs a server to start: {}",
+                    "cannot write {}; without this snapshot the application cannot start while no server is reachable: {}",
                     file.file(),
                     failure.toString());
         }
@@ -84,7 +84,7 @@ final class SnapshotKeeper {
         try {
             return file.read();
         } catch (IOException e) {
-            LOG.warn("the snapshot is not used: {}", e.toString());
+            LOG.warn("ignoring the local snapshot: {}", e.toString());
             return null;
         }
     }

@@ -170,8 +170,7 @@ final class StoredValue {
         if (fault != null) {
             return "key " + key + " " + fault;
         }
-        return "key " + key + ": its value is not text in UTF-8; getBytes reads it, or it can be published again in"
-                + " UTF-8";
+        return "key " + key + ": the value is not valid UTF-8; read it with getBytes, or publish it as UTF-8";
     }
 
     /**

@@ -170,7 +170,7 @@ final class TreeMirror {
         } else if (read.code() == Code.NO_NODE) {
             remove(key, read.zxid());
         } else if (read.code() == Code.NO_AUTH) {
-            LOG.warn("not allowed to read {}", path);
+            LOG.warn("permission denied to read {}", path);
         } else {
             missed(path, read.code());
         }
@@ -185,7 +185,7 @@ final class TreeMirror {
         if (code == Code.CONNECTION_LOST || code == Code.SESSION_EXPIRED || code == Code.CLOSED) {
             return;
         }
-        LOG.warn("cannot read {}: {}; reading everything again", path, code);
+        LOG.warn("cannot read {}: {}; reloading all keys", path, code);
         store.outdated();
         var unused = loop.after(RELOAD_MILLIS, () -> {
             if (round == null && !stopped) {

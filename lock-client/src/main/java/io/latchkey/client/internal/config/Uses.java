@@ -42,7 +42,7 @@ final class Uses {
         note(key, type);
         if (converted == null) {
             String fault = value.fault;
-            String reason = fault != null ? fault : "can't be read as " + Scalars.nameOf(type);
+            String reason = fault != null ? fault : "cannot be converted to " + Scalars.nameOf(type);
             refusals.refuse(type, key, value, reason);
         }
         return converted;

@@ -130,8 +130,8 @@ final class AtomicNode {
         /** Reads the node, after a sync: the answer to the caller may rest on this read alone. */
         void look() {
             if (++rounds > ROUNDS_MAX) {
-                fail(new LatchkeyException(what + ": gave up after " + ROUNDS_MAX
-                        + " tries: others changed it first, or the connection was lost"));
+                fail(new LatchkeyException(what + ": giving up after " + ROUNDS_MAX
+                        + " attempts because of concurrent updates or connection loss"));
                 return;
             }
             core.session().submit(ZkRequest.sync(at.path()), null, outcome -> {});
@@ -220,7 +220,7 @@ final class AtomicNode {
 
             private void send(WriteReceipts.Slot into) {
                 if (++sends > SENDS_MAX) {
-                    end(() -> fail(Failures.unknown(what, "no connection lasted until the answer")));
+                    end(() -> fail(Failures.unknown(what, "the connection was lost before each response")));
                     return;
                 }
                 ZkRequest<?> write = base.version() < 0
@@ -240,7 +240,8 @@ final class AtomicNode {
                     }
                     case THROTTLED, UNAVAILABLE -> core.loop().after(AGAIN_MILLIS, () -> send(into));
                     case SESSION_EXPIRED -> lookWithoutReceipt(into); // an earlier sending may have succeeded
-                    case CLOSED -> end(() -> fail(Failures.unknown(what, "the client was closed before the answer")));
+                    case CLOSED ->
+                        end(() -> fail(Failures.unknown(what, "the client was closed before the response arrived")));
                     default -> end(() -> fail(Failures.of(core, what, outcome.code())));
                 }
             }
@@ -307,7 +308,7 @@ final class AtomicNode {
                     } else if (gone.code() == Code.CONNECTION_LOST && ++sends <= SENDS_MAX) {
                         lookWithoutReceipt(into);
                     } else {
-                        end(() -> fail(Failures.unknown(what, "the session ended before the answer")));
+                        end(() -> fail(Failures.unknown(what, "the session expired before the response arrived")));
                     }
                 });
             }
@@ -328,7 +329,7 @@ final class AtomicNode {
                 if (never) {
                     end(Round.this::again);
                 } else {
-                    end(() -> fail(Failures.unknown(what, "the session ended before the answer")));
+                    end(() -> fail(Failures.unknown(what, "the session expired before the response arrived")));
                 }
             }
 

@@ -65,8 +65,8 @@ public final class Counters {
                 return 0;
             }
             if (data.length != Long.BYTES) {
-                throw new LatchkeyException(
-                        "counter " + name + ": its node holds " + data.length + " bytes, not a number");
+                throw new LatchkeyException("counter " + name + ": the znode contains " + data.length
+                        + " bytes, but a counter must have 8");
             }
             return ByteBuffer.wrap(data).getLong();
         }
@@ -176,7 +176,7 @@ public final class Counters {
             }
             if (data.length != 2 * Long.BYTES) {
                 throw new LatchkeyException(
-                        "latch " + name() + ": its node holds " + data.length + " bytes, not a count");
+                        "latch " + name() + ": the znode contains " + data.length + " bytes, but a latch must have 16");
             }
             ByteBuffer numbers = ByteBuffer.wrap(data);
             return new State(numbers.getLong(), numbers.getLong());
@@ -189,7 +189,7 @@ public final class Counters {
 
         private CompletableFuture<Boolean> set(long count) {
             if (count < 1) {
-                throw new IllegalArgumentException("a latch is set to 1 or more, not to " + count);
+                throw new IllegalArgumentException("the latch count must be at least 1, but is " + count);
             }
             return cell.change(data -> {
                 State now = read(data);

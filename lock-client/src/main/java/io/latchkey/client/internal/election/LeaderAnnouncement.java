@@ -43,7 +43,8 @@ final class LeaderAnnouncement {
     /** Completes on the loop. Any thread. */
     CompletableFuture<Void> add(byte[] value) {
         if (value.length > VALUE_BYTES_MAX) {
-            throw new IllegalArgumentException(value.length + " bytes to proclaim, above " + VALUE_BYTES_MAX);
+            throw new IllegalArgumentException(
+                    "the leader's value has " + value.length + " bytes, which exceeds the limit of " + VALUE_BYTES_MAX);
         }
         byte[] data = ByteBuffer.allocate(Long.BYTES + value.length)
                 .putLong(epoch.zxid())
@@ -97,7 +98,8 @@ final class LeaderAnnouncement {
             sent.done().complete(null);
         } else if (code == Code.UNGUARDED) {
             sent.done()
-                    .completeExceptionally(new LeaseLostException("election " + epoch.lock() + ": the term is over"));
+                    .completeExceptionally(
+                            new LeaseLostException("election " + epoch.lock() + ": the leadership term has ended"));
         } else {
             sent.done().completeExceptionally(Failures.of(core, "election " + epoch.lock(), code));
         }

@@ -36,7 +36,7 @@ final class LeaderQuery {
     private void sync() {
         if (++rounds > ROUNDS_MAX) {
             fail(new LatchkeyException(
-                    "election " + lock.name() + ": gave up, because the leader changed each time it was read"));
+                    "election " + lock.name() + ": giving up because the leader changed during each read"));
             return;
         }
         core.session().submit(ZkRequest.sync(lock.path()), null, outcome -> {});

@@ -134,7 +134,7 @@ public final class QueueElection implements LeaderElection {
             return;
         }
         if (!state.compareAndSet(State.IDLE, State.CANDIDATE)) {
-            throw new IllegalStateException("this candidate of " + name() + " is " + state.get() + " already");
+            throw new IllegalStateException("this candidate of " + name() + " is already " + state.get());
         }
     }
 
@@ -399,9 +399,9 @@ public final class QueueElection implements LeaderElection {
         /** An attempt to join the queue has failed, and another one follows. */
         void tell(String reason) {
             if (told.size() < REASONS_MAX && told.add(DETAILS.matcher(reason).replaceAll(""))) {
-                LOG.warn("not a candidate of {} for now, and tries again: {}", election, reason);
+                LOG.warn("cannot join election {}; retrying: {}", election, reason);
             } else {
-                LOG.debug("not a candidate of {} yet: {}", election, reason);
+                LOG.debug("still cannot join election {}: {}", election, reason);
             }
         }
 
@@ -409,7 +409,7 @@ public final class QueueElection implements LeaderElection {
         void end() {
             if (!told.isEmpty()) {
                 told.clear();
-                LOG.info("a candidate of {} again", election);
+                LOG.info("rejoined election {}", election);
             }
         }
     }

@@ -58,7 +58,8 @@ final class GroupMember extends Wait<Membership> implements Membership {
 
     static byte[] check(byte[] data) {
         if (data.length > DATA_BYTES_MAX) {
-            throw new IllegalArgumentException("a member with " + data.length + " bytes, above " + DATA_BYTES_MAX);
+            throw new IllegalArgumentException(
+                    "the member data has " + data.length + " bytes, which exceeds the limit of " + DATA_BYTES_MAX);
         }
         return data.clone();
     }
@@ -197,7 +198,7 @@ final class GroupMember extends Wait<Membership> implements Membership {
             finish();
             return;
         }
-        LOG.warn("member {}: {}; trying again", id, why.getMessage());
+        LOG.warn("member {}: {}; retrying", id, why.getMessage());
         if (core.session().state() != ConnectionState.CLOSED) {
             core.loop().after(AGAIN_MILLIS, this::proceed);
         }

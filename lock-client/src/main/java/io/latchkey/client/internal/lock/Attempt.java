@@ -123,7 +123,7 @@ abstract class Attempt<L> extends Wait<Optional<L>> {
     /** Counts one more try. False if the wait is over; it fails here after too many tries. */
     boolean mayTryAgain() {
         if (!isDone() && ++rounds > ROUNDS_MAX) {
-            fail("cannot get a place in the queue, gave up");
+            fail("giving up after repeated failures to join the queue");
         }
         return !isDone();
     }
@@ -157,7 +157,7 @@ abstract class Attempt<L> extends Wait<Optional<L>> {
         if (queues.session().state() == ConnectionState.CONNECTED) {
             withdraw();
         } else {
-            fail(new OutageException(what + ": no connection when the time was up; last trouble: "
+            fail(new OutageException(what + ": timed out while disconnected; last error: "
                     + queues.session().lastTrouble()));
         }
     }
@@ -180,10 +180,10 @@ abstract class Attempt<L> extends Wait<Optional<L>> {
     void fail(Code code) {
         switch (code) {
             case SESSION_EXPIRED ->
-                fail(new OutageException(what + ": the session expired while waiting; last trouble: "
+                fail(new OutageException(what + ": the session expired while waiting; last error: "
                         + queues.session().lastTrouble()));
             case UNAVAILABLE ->
-                fail(new OutageException(what + ": no connection in time; last trouble: "
+                fail(new OutageException(what + ": timed out waiting for a connection; last error: "
                         + queues.session().lastTrouble()));
             case CLOSED -> fail("the client has been closed");
             default -> fail(code.asAnswer());
@@ -210,8 +210,8 @@ abstract class Attempt<L> extends Wait<Optional<L>> {
     void failIfOwn(List<Hold> own) {
         LeaseTaker taker = own.isEmpty() ? null : own.get(0).taker();
         if (taker != null) {
-            fail("this thread holds it already, since " + taker.line() + ", and would wait for itself for ever. Leases"
-                    + " are not reentrant: pass the lease on, share it by reenter(), or use asLock(), which is");
+            fail("self-deadlock: this thread already holds the lock, acquired at " + taker.line()
+                    + ". Leases are not reentrant; pass the lease along, call reenter(), or use asLock()");
         }
     }
 

@@ -130,8 +130,8 @@ record AttemptRunner<L>(
 
     private void deliver(CompletableFuture<L> outer, Optional<L> granted) {
         if (granted.isEmpty()) {
-            outer.completeExceptionally(
-                    new TimeoutException(what + " was not granted in time: others hold it or wait longer"));
+            outer.completeExceptionally(new TimeoutException(what
+                    + " was not granted within the timeout because other clients hold it or are ahead in the queue"));
         } else if (!outer.complete(granted.get())) {
             giveBack.accept(granted.get());
         }

@@ -161,7 +161,7 @@ final class Hold implements EntryListener, LockQueues.Member {
     /** One more lease object. */
     void share() {
         if (!isValid() || handles.getAndUpdate(n -> n == 0 ? 0 : n + 1) == 0) {
-            throw notHeld("is not held any more");
+            throw notHeld("is no longer held");
         }
     }
 

@@ -38,15 +38,15 @@ final class HoldVerification {
             if (outcome.code() == Code.CONNECTION_LOST) {
                 ask(next);
             } else if (outcome.code() == Code.SESSION_EXPIRED) {
-                answer.completeExceptionally(hold.notHeld("has gone with its session"));
+                answer.completeExceptionally(hold.notHeld("was lost because its session expired"));
             } else if (!outcome.ok() && outcome.code() != Code.NO_NODE) {
                 answer.completeExceptionally(new ServiceUnavailableException(
                         "cannot verify lock " + hold.token.lock() + ": " + outcome.code()));
             } else if (!outcome.ok() || !hold.isMadeAs(outcome.get())) {
                 hold.lose(LossReason.ENTRY_REMOVED);
-                answer.completeExceptionally(hold.notHeld("is not held any more"));
+                answer.completeExceptionally(hold.notHeld("is no longer held"));
             } else if (!hold.isValid()) {
-                answer.completeExceptionally(hold.notHeld("is not valid any more")); // why is found out elsewhere
+                answer.completeExceptionally(hold.notHeld("is no longer valid")); // why is found out elsewhere
             } else if (next + 1 < entries.size()) {
                 ask(next + 1);
             } else {

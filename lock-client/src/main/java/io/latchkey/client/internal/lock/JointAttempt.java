@@ -226,7 +226,7 @@ final class JointAttempt extends Attempt<MultiLease> implements EntryRequest.Ask
             if (!isDone()) {
                 failRemoved(
                         hold.home,
-                        "lock " + hold.token.lock() + " was lost while the others were waited for: " + reason);
+                        "lock " + hold.token.lock() + " was lost while waiting for the remaining locks: " + reason);
             }
         });
         if (isDone() || holds.size() < parts.size()) {

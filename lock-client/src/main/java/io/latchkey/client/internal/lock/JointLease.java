@@ -51,7 +51,7 @@ final class JointLease implements MultiLease {
         return holds.stream()
                 .filter(hold -> hold.token.lock().equals(lock))
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("lock " + lock + " is not among those of this lease"));
+                .orElseThrow(() -> new IllegalArgumentException("lock " + lock + " is not part of this lease"));
     }
 
     @Override
@@ -91,7 +91,7 @@ final class JointLease implements MultiLease {
     }
 
     private LeaseLostException notHeld() {
-        return new LeaseLostException("the locks of " + tokens() + " are not all held any more"
+        return new LeaseLostException("not all locks of " + tokens() + " are still held"
                 + holds.get(0).closed());
     }
 

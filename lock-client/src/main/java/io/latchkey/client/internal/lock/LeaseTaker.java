@@ -13,7 +13,7 @@ record LeaseTaker(Thread thread, Throwable place) {
     private static final String LIBRARY = LeaseTaker.class.getPackageName().replace(".lock", ".");
 
     static LeaseTaker here() {
-        return new LeaseTaker(Thread.currentThread(), new Throwable("the lease was taken here"));
+        return new LeaseTaker(Thread.currentThread(), new Throwable("the lease was acquired here"));
     }
 
     /** The method that has called the library comes first. */
@@ -44,6 +44,6 @@ record LeaseTaker(Thread thread, Throwable place) {
                 .findFirst()
                 .map(frame -> frame.getClassName() + "." + frame.getMethodName() + "(" + frame.getFileName() + ":"
                         + frame.getLineNumber() + ")")
-                .orElse("an unknown place");
+                .orElse("an unknown location");
     }
 }

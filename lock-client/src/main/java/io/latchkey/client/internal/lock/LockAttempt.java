@@ -159,7 +159,7 @@ final class LockAttempt extends Attempt<LockLease> implements LockQueues.Member 
     /** Whether servers without Latchkey's own requests can do what the options want; if not, the attempt has failed. */
     boolean canDoWithoutLatchkey() {
         if (!options.lockDelay().isZero()) {
-            fail("a lock-delay needs a Latchkey server, and this server does not speak Latchkey's protocol");
+            fail("lock-delay requires a Latchkey server, but this server supports only the ZooKeeper protocol");
         }
         return !isDone();
     }
@@ -254,7 +254,7 @@ final class LockAttempt extends Attempt<LockLease> implements LockQueues.Member 
     @Override
     void fail(Code code) {
         if (code == Code.NO_NODE) {
-            fail("the node above " + path.root() + " does not exist");
+            fail("the parent znode of " + path.root() + " does not exist");
         } else {
             super.fail(code);
         }

@@ -209,8 +209,8 @@ final class LockQueues {
             String queue = entry.substring(0, entry.lastIndexOf('/'));
             if (told.size() < TOLD_MAX && told.add(queue)) {
                 LOG.warn(
-                        "kazoo uses {} too, and does not wait for this client: both may hold it at once, unless kazoo's lock"
-                                + " is made with extra_lock_patterns=[\"-lock-\", \"__WRIT__\", \"__READ__\"]",
+                        "a kazoo client also uses {} and ignores this client's queue entries, so both can hold the lock;"
+                                + " create the kazoo lock with extra_lock_patterns=[\"-lock-\", \"__WRIT__\", \"__READ__\"]",
                         queue);
             }
         }

@@ -77,12 +77,12 @@ public final class Locks {
         JointLock(LockQueues queues, String root, List<String> names) {
             if (names.isEmpty() || names.size() > LOCKS_MAX) {
                 throw new IllegalArgumentException(
-                        "1 to " + LOCKS_MAX + " locks can be taken together, not " + names.size());
+                        "a multi-lock must have 1 to " + LOCKS_MAX + " locks, but has " + names.size());
             }
             HashSet<String> seen = new HashSet<>();
             for (String name : names) {
                 if (!seen.add(name)) {
-                    throw new IllegalArgumentException("lock " + name + " is named twice");
+                    throw new IllegalArgumentException("duplicate lock name " + name);
                 }
             }
             this.queues = queues;
@@ -120,7 +120,7 @@ public final class Locks {
         @Override
         public CompletionStage<MultiLease> acquireAsync(AcquireOptions options) {
             if (options.revocable()) {
-                throw new IllegalArgumentException("locks that are taken together can't be revocable");
+                throw new IllegalArgumentException("a multi-lock cannot be revocable");
             }
             return tries.async(options, this::attempt);
         }
@@ -172,7 +172,7 @@ public final class Locks {
         /** Completes on the loop. */
         private CompletableFuture<LockLease> begin(LockLease lease) {
             if (!(lease instanceof SingleLease mine) || !mine.isOf(path, EntryKind.WRITER)) {
-                throw new IllegalArgumentException(lease + " is no writer's lease of lock " + path.name());
+                throw new IllegalArgumentException(lease + " is not a write lease of lock " + path.name());
             }
             return mine.downgrade();
         }

@@ -116,7 +116,7 @@ final class PermitAttempt extends Attempt<LockLease> implements EntryRequest.Ask
         first = hold;
         var unused = hold.lost.thenAccept(reason -> {
             if (!leaving) { // otherwise the answer tells
-                failRemoved(hold.home, "lost its entry: " + reason);
+                failRemoved(hold.home, "the queue entry was lost: " + reason);
             }
         });
         freePermits.watch(hold.home);
@@ -270,7 +270,7 @@ final class PermitAttempt extends Attempt<LockLease> implements EntryRequest.Ask
     private void failed(Code code) {
         leaving = false;
         if (code == Code.NO_NODE) {
-            fail("its entry in the queue has been removed");
+            fail("the queue entry has been removed");
         } else {
             fail(code);
         }
@@ -373,7 +373,7 @@ final class PermitAttempt extends Attempt<LockLease> implements EntryRequest.Ask
             }
             max.read(changes, session, (code, most) -> {
                 if (code == Code.BAD_ARGUMENTS) {
-                    wait.fail(path.max() + " does not hold a valid maximum, which has 4 bytes");
+                    wait.fail(path.max() + " must contain the maximum number of permits as 4 bytes");
                 } else if (code != Code.OK && code != Code.CONNECTION_LOST) {
                     wait.fail(code);
                 }

@@ -18,7 +18,8 @@ record PermitPath(String name, QueuePath queue, QueuePath leases) {
 
     static PermitPath of(String root, String name) {
         if (name.isEmpty() || name.length() > NAME_CHARACTERS_MAX) {
-            throw new IllegalArgumentException("a semaphore's name has 1 to " + NAME_CHARACTERS_MAX + " characters");
+            throw new IllegalArgumentException(
+                    "a semaphore name must have 1 to " + NAME_CHARACTERS_MAX + " characters");
         }
         return new PermitPath(name, new QueuePath(root, name + "/locks"), new QueuePath(root, name + "/leases"));
     }

@@ -21,16 +21,17 @@ record QueuePath(String root, String name) {
 
     QueuePath {
         if (name.isEmpty() || name.length() > NAME_CHARACTERS_MAX) {
-            throw new IllegalArgumentException("a lock's name has 1 to " + NAME_CHARACTERS_MAX + " characters");
+            throw new IllegalArgumentException("a lock name must have 1 to " + NAME_CHARACTERS_MAX + " characters");
         }
         if (name.startsWith("_")) {
             throw new IllegalArgumentException(
-                    "a lock's name must not begin with _: such names are kept for counters and" + " the like");
+                    "a lock name must not start with _, which is reserved for counters and other primitives");
         }
         ZPath.requireBelow(root, name);
         for (String part : name.split("/", -1)) {
             if (EntryName.parse(part) != null) {
-                throw new IllegalArgumentException("'" + part + "' in a lock's name looks like a queue entry");
+                throw new IllegalArgumentException(
+                        "'" + part + "' must not be part of a lock name because it matches the name of a queue entry");
             }
         }
     }

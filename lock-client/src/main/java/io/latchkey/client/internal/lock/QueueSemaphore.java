@@ -39,7 +39,7 @@ final class QueueSemaphore implements DSemaphore {
 
     private static int checkMax(int max) {
         if (max < 0) {
-            throw new IllegalArgumentException("a maximum of " + max + " permits is below 0");
+            throw new IllegalArgumentException("the maximum number of permits must not be negative, but is " + max);
         }
         return max;
     }
@@ -78,11 +78,11 @@ final class QueueSemaphore implements DSemaphore {
     /** Checks what is asked for, before anything begins. */
     private Function<AcquireOptions, Attempt<LockLease>> attempts(int permits, AcquireOptions options) {
         if (permits < 1 || permits > PERMITS_MAX) {
-            throw new IllegalArgumentException(permits + " permits are not 1 to " + PERMITS_MAX);
+            throw new IllegalArgumentException(
+                    "the number of permits must be between 1 and " + PERMITS_MAX + ", but is " + permits);
         }
         if (!options.lockDelay().isZero() || options.revocable() || options.victim()) {
-            throw new IllegalArgumentException(
-                    "a lock-delay, being revocable and failing on a deadlock are for locks, not for semaphores");
+            throw new IllegalArgumentException("semaphores do not support lock-delay, revocation or deadlock failure");
         }
         return each -> new PermitAttempt(queues, path, max, permits, each);
     }

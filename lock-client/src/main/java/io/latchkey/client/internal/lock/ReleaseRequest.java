@@ -96,6 +96,7 @@ final class ReleaseRequest {
     }
 
     private void fail(Code code) {
-        result.completeExceptionally(Failures.noAnswer(queues.core, "cannot ask for lock " + path.name(), code));
+        result.completeExceptionally(
+                Failures.noAnswer(queues.core, "cannot request the release of lock " + path.name(), code));
     }
 }

@@ -68,14 +68,14 @@ final class SingleLease implements LockLease {
     @Override
     public void ensureValid() {
         if (!isValid()) {
-            throw hold.notHeld("is not held any more");
+            throw hold.notHeld("is no longer held");
         }
     }
 
     @Override
     public CompletionStage<Void> verify() {
         if (!isValid()) {
-            return CompletableFuture.failedStage(hold.notHeld("is not held any more"));
+            return CompletableFuture.failedStage(hold.notHeld("is no longer held"));
         }
         return hold.queues.core.callbacks().publish(HoldVerification.of(hold));
     }
@@ -153,17 +153,18 @@ final class SingleLease implements LockLease {
         CompletableFuture<Boolean> mine = new CompletableFuture<>();
         boolean shared = hold.isShared();
         if (!shared && released.compareAndExchange(null, mine) != null) {
-            throw hold.notHeld("is not held any more");
+            throw hold.notHeld("is no longer held");
         }
         if (shared || !hold.takeOnlyHandle()) {
             if (!shared) { // somebody has re-entered just now: this lease is closed, the new one lives
                 var unused = hold.unshare().thenAccept(mine::complete);
             }
-            throw new IllegalStateException("lock " + token().lock() + " has been re-entered and not left again");
+            throw new IllegalStateException(
+                    "lock " + token().lock() + " is still re-entered; close the nested leases first");
         }
         if (!hold.endForOwner()) {
             mine.complete(false);
-            throw hold.notHeld("is not held any more");
+            throw hold.notHeld("is no longer held");
         }
         mine.complete(true);
         Downgrade downgrade = new Downgrade(hold);
@@ -261,7 +262,7 @@ final class SingleLease implements LockLease {
             String lock = "lock " + writer.token.lock();
             switch (code) {
                 case NO_NODE, SESSION_EXPIRED, CLOSED ->
-                    result.completeExceptionally(new LeaseLostException(lock + " was lost while it was downgraded"));
+                    result.completeExceptionally(new LeaseLostException(lock + " was lost during the downgrade"));
                 default -> {
                     queues.leave(List.of(writer.entryPath(), readerPath), writer.home);
                     result.completeExceptionally(

@@ -74,8 +74,8 @@ final class ThreadHolds {
             return false;
         }
         if (!asReader && mine.exclusive == 0) {
-            throw new IllegalStateException("this thread holds lock " + key.name()
-                    + " as a reader, so as a writer it would wait for itself; unlock the read lock first");
+            throw new IllegalStateException("self-deadlock: this thread holds the read lock " + key.name()
+                    + " and cannot acquire the write lock; unlock the read lock first");
         }
         mine.lease.ensureValid();
         mine.add(1, asReader);
@@ -112,7 +112,7 @@ final class ThreadHolds {
             held.put(key, mine);
         }
         if (!valid) {
-            throw new LeaseLostException("lock " + key.name() + " had been lost before it was unlocked");
+            throw new LeaseLostException("lock " + key.name() + " was lost before it was unlocked");
         }
         return true;
     }

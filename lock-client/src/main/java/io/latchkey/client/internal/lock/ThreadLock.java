@@ -91,6 +91,6 @@ final class ThreadLock implements Lock {
 
     @Override
     public Condition newCondition() {
-        throw new UnsupportedOperationException("a distributed lock has no conditions");
+        throw new UnsupportedOperationException("distributed locks do not support conditions");
     }
 }

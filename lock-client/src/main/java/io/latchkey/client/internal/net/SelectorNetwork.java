@@ -54,7 +54,7 @@ public final class SelectorNetwork implements Network {
         try {
             selector = Selector.open();
         } catch (IOException e) {
-            throw new UncheckedIOException("no selector for the client's connections", e);
+            throw new UncheckedIOException("cannot open a selector for the client's connections", e);
         }
         thread.setDaemon(true);
         thread.start();
@@ -120,7 +120,7 @@ public final class SelectorNetwork implements Network {
                 ((SocketConnection) key.attachment()).close();
             }
         } catch (IOException e) {
-            LOG.error("the client's connections are lost for good: its selector failed", e);
+            LOG.error("the client's selector failed; the client cannot reconnect", e);
         } finally {
             stopped = true;
             runTasks(Integer.MAX_VALUE);
@@ -159,9 +159,9 @@ public final class SelectorNetwork implements Network {
         try {
             task.run();
         } catch (OutOfMemoryError e) {
-            LOG.error("the application's heap is full, and a task of the client has failed by it", e);
+            LOG.error("a client task failed because the heap is exhausted", e);
         } catch (RuntimeException | Error e) {
-            LOG.error("a task of the client failed; please report this", e);
+            LOG.error("a client task failed unexpectedly; please report this as a bug", e);
         }
     }
 
@@ -285,7 +285,7 @@ public final class SelectorNetwork implements Network {
             try {
                 channel = SocketChannel.open();
             } catch (IOException e) {
-                network.offer(() -> failed.accept("no socket: " + e.getMessage()));
+                network.offer(() -> failed.accept("cannot open a socket: " + e.getMessage()));
                 return;
             }
             SocketConnection opened = new SocketConnection(network, address, channel, connected, failed);
@@ -296,7 +296,7 @@ public final class SelectorNetwork implements Network {
                 boolean atOnce = channel.connect(address);
                 opened.key = channel.register(network.selector, atOnce ? 0 : SelectionKey.OP_CONNECT, opened);
                 opened.timeout = network.schedule(
-                        timeoutMillis, false, () -> opened.fail("no connection within " + timeoutMillis + " ms"));
+                        timeoutMillis, false, () -> opened.fail("connection timed out after " + timeoutMillis + " ms"));
                 if (atOnce) {
                     network.offer(opened::finishConnect);
                 }

@@ -62,7 +62,8 @@ public final class TlsNetwork implements Network {
             Runnable unused = schedule(timeoutMillis, false, () -> {
                 if (!over) {
                     secure.close();
-                    fail("no TLS answer within " + timeoutMillis + " ms: check that this port speaks TLS");
+                    fail("TLS handshake timed out after " + timeoutMillis
+                            + " ms; check that TLS is enabled on this port");
                 }
             });
         }
@@ -171,7 +172,7 @@ public final class TlsNetwork implements Network {
         }
 
         private void onClosed(String why) {
-            fail(connected == null ? why : why + " before TLS began: check that this port speaks TLS");
+            fail(connected == null ? why : why + " before the TLS handshake; check that TLS is enabled on this port");
         }
 
         private void goOn() throws SSLException {
@@ -267,7 +268,7 @@ public final class TlsNetwork implements Network {
         }
 
         private static String words(SSLException e) {
-            return "no connection by TLS: " + HandshakeTrouble.why(e);
+            return "TLS handshake failed: " + HandshakeTrouble.why(e);
         }
 
         @Override

@@ -31,7 +31,8 @@ public final class VertxNetwork implements Network {
         this.vertx = vertx;
         this.context = vertx.getOrCreateContext();
         if (!context.isEventLoopContext()) {
-            throw new IllegalStateException("a latchkey client cannot live on a worker context");
+            throw new IllegalStateException(
+                    "a Latchkey client must run on an event loop context, not on a worker context");
         }
         this.client =
                 vertx.createNetClient(new NetClientOptions().setTcpNoDelay(true).setTcpKeepAlive(true));
@@ -71,7 +72,7 @@ public final class VertxNetwork implements Network {
         boolean[] over = new boolean[1];
         Runnable timeout = schedule(timeoutMillis, false, () -> {
             over[0] = true;
-            failed.accept("no connection within " + timeoutMillis + " ms");
+            failed.accept("connection timed out after " + timeoutMillis + " ms");
         });
         SocketAddress server = SocketAddress.inetSocketAddress(
                 address.getPort(), address.getAddress().getHostAddress());

@@ -28,8 +28,7 @@ public final class FailoverFile {
         } catch (NoSuchFileException e) {
             return Map.of(); // as it is on most days
         } catch (IOException | IllegalArgumentException e) {
-            throw new IllegalArgumentException(
-                    "the failover file " + file + " can't be read as properties in UTF-8", e);
+            throw new IllegalArgumentException("the failover file " + file + " must be a properties file in UTF-8", e);
         }
         Map<String, String> values = new TreeMap<>();
         for (String name : all.stringPropertyNames()) {

@@ -148,33 +148,33 @@ public final class SavedView {
         try {
             return new Contents(written, decode(bytes));
         } catch (BufferUnderflowException e) {
-            throw new IOException(file() + " is damaged: it ends too early", e);
+            throw new IOException(file() + " is corrupt: it is truncated", e);
         }
     }
 
     private List<SavedKey> decode(byte[] bytes) throws IOException {
         ByteBuffer in = ByteBuffer.wrap(bytes);
         if (in.getInt() != MARK) {
-            throw new IOException(file() + " is no snapshot of configuration");
+            throw new IOException(file() + " is not a configuration snapshot");
         }
         int format = in.getInt();
         if (format != FORMAT) {
             throw new IOException(
-                    file() + " has format " + format + ", and this version of the library reads " + FORMAT);
+                    file() + " has format " + format + ", but this library version supports format " + FORMAT);
         }
         int end = in.limit() - CHECKSUM_BYTES;
         CRC32C crc = new CRC32C();
         crc.update(bytes, 0, Math.max(0, end));
         if (end < in.position() || in.getLong(end) != crc.getValue()) {
-            throw new IOException(file() + " is damaged: its checksum is wrong");
+            throw new IOException(file() + " is corrupt: checksum mismatch");
         }
         String of = readText(in);
         if (!of.equals(path)) {
-            throw new IOException(file() + " has the keys of " + of + ", not of " + path);
+            throw new IOException(file() + " contains the keys of " + of + " instead of " + path);
         }
         int count = in.getInt();
         if (count < 0 || count > in.remaining() / KEY_BYTES_MIN) {
-            throw new IOException(file() + " is damaged: it can't have " + count + " keys");
+            throw new IOException(file() + " is corrupt: invalid key count " + count);
         }
         List<SavedKey> keys = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {

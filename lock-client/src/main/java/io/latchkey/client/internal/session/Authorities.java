@@ -46,7 +46,7 @@ public final class Authorities {
 
     private static SSLContext context(Path authorities, KeyManager @Nullable [] own) {
         if (Files.notExists(authorities)) {
-            throw new IllegalArgumentException("there is no file " + authorities);
+            throw new IllegalArgumentException("file " + authorities + " does not exist");
         }
         StoreFile file = new StoreFile(authorities);
         try {
@@ -59,7 +59,7 @@ public final class Authorities {
         } catch (IOException e) {
             throw new IllegalArgumentException(String.valueOf(e.getMessage()), e);
         } catch (GeneralSecurityException e) {
-            throw new IllegalArgumentException(authorities + " can't be used for TLS: " + e.getMessage(), e);
+            throw new IllegalArgumentException("cannot use " + authorities + " for TLS: " + e.getMessage(), e);
         }
     }
 
@@ -97,10 +97,10 @@ public final class Authorities {
         private void readAgain() {
             try {
                 if (keys.refresh()) {
-                    log.info("{} has changed: the next connection shows it", files);
+                    log.info("reloaded {}; new connections use the updated certificate", files);
                 }
             } catch (IOException e) {
-                log.warn("a changed file can't be used, and what was read before stays in use: {}", e.getMessage());
+                log.warn("cannot load a changed TLS file; keeping the previous certificate: {}", e.getMessage());
             }
         }
 

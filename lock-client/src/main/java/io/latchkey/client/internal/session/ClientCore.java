@@ -90,7 +90,7 @@ public final class ClientCore {
             Thread.currentThread().interrupt();
             throw new ServiceUnavailableException("interrupted while connecting");
         } catch (TimeoutException | ExecutionException e) {
-            throw new ServiceUnavailableException("the client's event loop is busy with something else for ever");
+            throw new ServiceUnavailableException("timed out because the client's event loop is blocked");
         } finally {
             if (!open) {
                 core.close();
@@ -144,12 +144,9 @@ public final class ClientCore {
     }
 
     private ServiceUnavailableException noSession() {
-        return new ServiceUnavailableException("no server of "
-                + options.servers().servers()
-                + (refused
-                        ? " lets this client in; "
-                        : " opened a session within " + options.connectTimeout().toMillis() + " ms; last trouble: ")
-                + session.lastTrouble());
+        String why = refused ? "" : " within " + options.connectTimeout().toMillis() + " ms";
+        return new ServiceUnavailableException("cannot open a session on "
+                + options.servers().servers() + why + "; last error: " + session.lastTrouble());
     }
 
     /** How long the loop may take to start. After that it is not slow but stuck. */
@@ -269,7 +266,8 @@ public final class ClientCore {
     /** Throws if the caller is on the loop, which must never wait. */
     public void checkMayBlock() {
         if (loop.isCurrent()) {
-            throw new IllegalStateException("a blocking call on the client's event loop; use the asynchronous one");
+            throw new IllegalStateException(
+                    "blocking calls are not allowed on the client's event loop; use the asynchronous method");
         }
     }
 
@@ -296,7 +294,7 @@ public final class ClientCore {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (TimeoutException | ExecutionException e) {
-            throw new LatchkeyException("the client did not close in time", e);
+            throw new LatchkeyException("timed out closing the client", e);
         } finally {
             loop.shutdown(LOOP_STOP_MILLIS);
         }
@@ -330,7 +328,7 @@ public final class ClientCore {
             try {
                 executor.execute(guarded(task));
             } catch (RejectedExecutionException e) {
-                LOG.warn("the client's executor refused a callback: {}", e.getMessage());
+                LOG.warn("the client's executor rejected a callback: {}", e.getMessage());
                 handover.execute(guarded(task));
             }
         }
@@ -345,7 +343,7 @@ public final class ClientCore {
                 try {
                     to.execute(guarded(task));
                 } catch (RejectedExecutionException e) {
-                    LOG.warn("an executor refused a callback, it runs here instead: {}", e.getMessage());
+                    LOG.warn("an executor rejected a callback; running it on the current thread: {}", e.getMessage());
                     guarded(task).run();
                 }
             });
@@ -356,7 +354,7 @@ public final class ClientCore {
                 try {
                     task.run();
                 } catch (RuntimeException e) {
-                    LOG.error("a callback of the application failed", e);
+                    LOG.error("an application callback failed", e);
                 }
             };
         }

@@ -46,7 +46,7 @@ public enum Code {
 
     /** As errors tell it to people. */
     public String asAnswer() {
-        return "the server answered " + this + (this == NO_AUTH ? " (a permission is missing)" : "");
+        return "the server returned " + this + (this == NO_AUTH ? " (permission denied)" : "");
     }
 
     static Code of(int number) {

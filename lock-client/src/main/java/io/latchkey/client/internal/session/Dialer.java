@@ -90,7 +90,7 @@ final class Dialer {
         ConnectString.HostPort server = servers.get(next);
         next = (next + 1) % servers.size();
         // a name server that is silent must not keep us from the other servers
-        timer = loop.after(connectTimeoutMillis, () -> fail(caller, server + ": its name was not found in time"));
+        timer = loop.after(connectTimeoutMillis, () -> fail(caller, server + ": DNS lookup timed out"));
         var unused = network.lookUp(server.host()).whenComplete((all, unknown) -> {
             if (isDone(caller)) {
                 return;

@@ -55,7 +55,7 @@ final class EntryTable {
                     outcome.get().forEach(this::tell);
                 } else if (outcome.code() != Code.CONNECTION_LOST && outcome.code() != Code.SESSION_EXPIRED) {
                     LOG.warn(
-                            "the server does not report on the locks of session {} ({}): the client now watches them itself",
+                            "the server does not report lock changes for session {} ({}); falling back to watches",
                             current,
                             outcome.code());
                     paths.forEach(this::unfollow);

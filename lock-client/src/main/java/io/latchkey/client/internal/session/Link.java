@@ -286,7 +286,7 @@ final class Link {
 
     private void checkWatchesSet(int error) {
         if (error != 0) {
-            broken("the server refused to set the watches again, error " + error);
+            broken("the server rejected re-registering the watches, error " + error);
         }
     }
 
@@ -420,9 +420,9 @@ final class Link {
         /** Who answers so is no port for clients, but one that people confuse with it. */
         private static String speaker(int firstBytes) {
             if (firstBytes == HTTP) {
-                return "; this is a port for HTTP: use the one for clients, usually 2181";
+                return "; this is an HTTP port, so use the client port, usually 2181";
             }
-            return firstBytes >>> Short.SIZE == TLS_ALERT ? "; this port wants TLS" : "";
+            return firstBytes >>> Short.SIZE == TLS_ALERT ? "; this port requires TLS" : "";
         }
     }
 

@@ -49,7 +49,8 @@ public final class LockRequest {
         return ZkRequest.ordered(OpCode.ACQUIRE, body, (in, chroot) -> {
                     List<EntryStatus> entries = entries(in, chroot);
                     if (entries.size() != wanted.size()) {
-                        throw new MalformedFrameException(entries.size() + " entries for " + wanted.size() + " wanted");
+                        throw new MalformedFrameException(
+                                "received " + entries.size() + " entries, expected " + wanted.size());
                     }
                     return entries;
                 })
@@ -77,7 +78,7 @@ public final class LockRequest {
         return ZkRequest.ordered(OpCode.TAKE_PERMITS, body, (in, chroot) -> {
                     List<EntryStatus> entries = entries(in, chroot);
                     if (entries.isEmpty()) {
-                        throw new MalformedFrameException("neither permits nor an entry");
+                        throw new MalformedFrameException("the response contains neither permits nor an entry");
                     }
                     return entries;
                 })
@@ -140,7 +141,7 @@ public final class LockRequest {
             long czxid = in.readLong();
             int state = in.readInt();
             if (state < 0 || state >= STATES.length) {
-                throw new MalformedFrameException("no state of an entry: " + state);
+                throw new MalformedFrameException("unknown entry state " + state);
             }
             return new EntryStatus(path, czxid, STATES[state]);
         }

@@ -72,7 +72,7 @@ public final class Transaction {
                 }
             }
             if (replies.size() != parts.size()) {
-                throw new MalformedFrameException("a transaction that failed does not say why");
+                throw new MalformedFrameException("a failed transaction has no error code");
             }
             return new MultiReply(Code.OK, -1, replies);
         });

@@ -41,8 +41,9 @@ public final class ZkSession {
      */
     private static final int REFUSALS = 2;
 
-    private static final String REFUSED = "the sign-in was refused: the token is unknown, revoked or expired, or the"
-            + " password is wrong; give the client a new one";
+    private static final String REFUSED =
+            "authentication failed: the access token is unknown, revoked or expired, or the password is"
+                    + " incorrect; give the client new credentials";
 
     private static final int HOUSEKEEPING_PARTS = 60;
     private static final long HOUSEKEEPING_MILLIS_MIN = 10;
@@ -60,7 +61,7 @@ public final class ZkSession {
     private final RequestQueue queue;
     private volatile ConnectionState state = ConnectionState.CONNECTING;
     private volatile @Nullable ServerSession serverSession;
-    private volatile String lastTrouble = "no server has answered yet";
+    private volatile String lastTrouble = "no server has responded yet";
     private @Nullable ServerSession sessionToClose;
     private @Nullable Link link;
     /** When {@link #checkTimeouts} ran last: as it runs often, a long gap shows that the process stood still. */
@@ -325,7 +326,7 @@ public final class ZkSession {
     private void onHandshake(Link link, HandshakeReply reply) {
         if (reply.leaderElsewhere()) {
             dialer.sentAway();
-            broken("another server leads");
+            broken("reconnecting to the leader");
             return;
         }
         if (reply.behind()) {
@@ -340,7 +341,7 @@ public final class ZkSession {
         ServerSession current = serverSession;
         if (current == null) {
             if (reply.refused()) {
-                broken("the server refused to open a session");
+                broken("the server rejected the session request");
                 return;
             }
             ServerSession opened = new ServerSession(clock, reply, link.handshakeNanos());
@@ -348,7 +349,7 @@ public final class ZkSession {
             signIn(link, opened);
         } else if (reply.refused()) {
             sessionToClose = null;
-            expire(current, "the server says so");
+            expire(current, "the server reported the expiry");
             dial();
         } else if (checkAlive()) {
             current.acknowledged(link.handshakeNanos());
@@ -365,10 +366,8 @@ public final class ZkSession {
         lostHistory.serverIsBehind(clock.nanos());
         if (serverSession == null && lostHistory.isCertain()) {
             LOG.error(
-                    "{} does not know zxid 0x{}, which this client has seen: the servers have lost data, or"
-                            + " were given an older"
-                            + " backup. What the client held and waited for is lost; it starts over with what is"
-                            + " there now",
+                    "{} does not have zxid 0x{}, which this client has seen: the cluster has lost data or was restored"
+                            + " from an older backup. The client's locks and pending requests are lost, and it starts a new session",
                     link.server(),
                     Long.toHexString(link.seen().lastZxid()));
             lostHistory.forget();
@@ -380,7 +379,7 @@ public final class ZkSession {
             seen = Link.Seen.NOTHING;
             dial();
         } else {
-            broken("this server is behind: it does not have all changes that this client has seen");
+            broken("the server lags behind the changes that this client has seen");
         }
     }
 
@@ -388,7 +387,7 @@ public final class ZkSession {
     private void closeOldSession(Link link, HandshakeReply reply) {
         if (reply.refused()) {
             sessionToClose = null;
-            broken("the old session is gone");
+            broken("the previous session has been closed");
         } else {
             link.sendClose();
         }
@@ -409,7 +408,7 @@ public final class ZkSession {
     private void attached(Link link, ServerSession current) {
         dialer.succeeded();
         refusals = 0;
-        LOG.info("session {} is on {}, timeout {} ms", current, link.server(), current.timeoutMillis());
+        LOG.info("session {} established on {}, timeout {} ms", current, link.server(), current.timeoutMillis());
         link.sendWatches(watches);
         // first, so that what listeners submit now is sent behind what has waited
         become(ConnectionState.CONNECTED, current);
@@ -486,7 +485,7 @@ public final class ZkSession {
      */
     private void refused(Link by) {
         if (++refusals == 1) {
-            LOG.error("{} does not let {} in: {}", by.server(), config.signIn(), REFUSED);
+            LOG.error("{} rejected {}: {}", by.server(), config.signIn(), REFUSED);
         }
         broken(REFUSED);
         if (refusals >= REFUSALS) {
@@ -534,10 +533,10 @@ public final class ZkSession {
         sessionToClose = current.mustExpire() ? null : current;
         long stillMillis = (clock.nanos() - lookedNanos) / 1_000_000;
         if (stillMillis > current.timeoutMillis() / 2) {
-            lastTrouble = "this process stood still for " + stillMillis
-                    + " ms: it was stopped, its machine was suspended," + " or it had no processor time";
+            lastTrouble = "this process was paused for " + stillMillis
+                    + " ms (for example by garbage collection, system sleep or CPU starvation)";
         }
-        expire(current, "no server has answered in time; last trouble: " + lastTrouble);
+        expire(current, "no server responded within the session timeout; last error: " + lastTrouble);
         dial();
         return false;
     }
@@ -588,7 +587,7 @@ public final class ZkSession {
         long partNanos = (current == null ? config.timeoutMillis() : current.timeoutMillis()) * 1_000_000L / PARTS;
         Link open = link;
         if (open != null && open.silentNanos(now) > partNanos) {
-            broken("no answer for " + open.silentNanos(now) / 1_000_000 + " ms");
+            broken("no response for " + open.silentNanos(now) / 1_000_000 + " ms");
         } else if (open != null && state == ConnectionState.CONNECTED && open.idleNanos(now) > partNanos) {
             open.sendPing();
         }

@@ -29,7 +29,7 @@ public enum DocumentText {
             try {
                 all.load(new StringReader(text));
             } catch (IOException | IllegalArgumentException e) {
-                throw new UnfitValueException("", "has a \\u without four hexadecimal digits");
+                throw new UnfitValueException("", "contains a \\u that is not followed by four hexadecimal digits");
             }
             TextTree tree = new TextTree("");
             all.stringPropertyNames()
@@ -76,8 +76,7 @@ public enum DocumentText {
                 return form;
             }
         }
-        throw new IllegalArgumentException(
-                "key " + key + " has no name of a document: that ends in .properties, .yaml, .yml or .json");
+        throw new IllegalArgumentException("document key " + key + " must end in .properties, .yaml, .yml or .json");
     }
 
     private void check(String key) {
@@ -85,8 +84,7 @@ public enum DocumentText {
             parse("");
         } catch (NoClassDefFoundError e) {
             throw new IllegalStateException(
-                    "to read " + key + ", the application needs org.yaml:snakeyaml (2.0 or newer) on its class path",
-                    e);
+                    "reading " + key + " requires org.yaml:snakeyaml 2.0 or later on the classpath", e);
         } catch (UnfitValueException e) {
             throw new IllegalStateException(e);
         }
@@ -126,11 +124,13 @@ public enum DocumentText {
                 int line = e.getProblemMark() == null ? 0 : e.getProblemMark().getLine();
                 int column = e.getProblemMark() == null ? 0 : e.getProblemMark().getColumn();
                 throw new UnfitValueException(
-                        "", "has an error in line " + (line + 1) + ", column " + (column + 1) + ": " + e.getProblem());
+                        "",
+                        "has a syntax error at line " + (line + 1) + ", column " + (column + 1) + ": "
+                                + e.getProblem());
             } catch (YAMLException e) {
                 String message = String.valueOf(e.getMessage());
                 throw new UnfitValueException(
-                        "", "can't be read: " + message.lines().findFirst().orElse(""));
+                        "", "cannot be parsed: " + message.lines().findFirst().orElse(""));
             }
             return root == null ? new TextTree("") : part(root, "").tree();
         }
@@ -138,7 +138,7 @@ public enum DocumentText {
         private Part part(Node node, String path) throws UnfitValueException {
             Part known = done.get(node);
             if (known != null && known.places() == 0) {
-                throw new UnfitValueException("", "has an alias within what it stands for" + line(node));
+                throw new UnfitValueException("", "contains a recursive alias" + line(node));
             }
             if (known != null) {
                 return known;
@@ -165,13 +165,14 @@ public enum DocumentText {
             int places = before;
             for (NodeTuple each : mapping.getValue()) {
                 if (!(each.getKeyNode() instanceof ScalarNode name)) {
-                    throw new UnfitValueException("", "has a name that is no text" + line(each.getKeyNode()));
+                    throw new UnfitValueException(
+                            "", "contains a mapping key that is not a scalar" + line(each.getKeyNode()));
                 }
                 if (name.getTag().equals(Tag.MERGE)) {
                     continue;
                 }
                 if (tree.below.containsKey(name.getValue())) {
-                    throw new UnfitValueException("", "has " + name.getValue() + " twice" + line(name));
+                    throw new UnfitValueException("", "contains the duplicate key " + name.getValue() + line(name));
                 }
                 String below = path.isEmpty() ? name.getValue() : path + "." + name.getValue();
                 places = add(tree, name.getValue(), part(each.getValueNode(), below), places);
@@ -209,7 +210,7 @@ public enum DocumentText {
 
         private static int bounded(int places, int more) throws UnfitValueException {
             if (places + more > PLACES_MAX) {
-                throw new UnfitValueException("", "has more than " + PLACES_MAX + " places by its aliases");
+                throw new UnfitValueException("", "expands to more than " + PLACES_MAX + " values through aliases");
             }
             return places + more;
         }

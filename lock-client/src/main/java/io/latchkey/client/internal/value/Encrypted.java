@@ -17,10 +17,10 @@ public final class Encrypted {
         try {
             return cipher.decrypt(text.substring(AesCipher.PREFIX.length()));
         } catch (IllegalArgumentException e) {
-            throw new UnfitValueException("", "can't be decrypted: " + e.getMessage());
+            throw new UnfitValueException("", "cannot be decrypted: " + e.getMessage());
         } catch (RuntimeException e) {
             throw new UnfitValueException(
-                    "", "can't be decrypted: " + e.getClass().getName());
+                    "", "cannot be decrypted: " + e.getClass().getName());
         }
     }
 }

@@ -76,7 +76,7 @@ public final class Placeholders {
     private @Nullable String valueOf(String key, Work work) throws FaultException {
         work.uses().add(key);
         if (work.path().contains(key)) {
-            throw new FaultException("has placeholders that lead in a circle: "
+            throw new FaultException("has circular placeholders: "
                     + String.join(
                             " -> ",
                             work.path()
@@ -95,7 +95,7 @@ public final class Placeholders {
             return null;
         }
         if (source.text() == null) {
-            throw new FaultException("has a placeholder for " + key + ", which can't be read");
+            throw new FaultException("has a placeholder for " + key + ", which cannot be read");
         }
         Work below = new Work(work.path(), new HashSet<>(Set.of(key)), new boolean[] {source.secret()});
         work.path().add(key);
@@ -128,7 +128,7 @@ public final class Placeholders {
             int close = end(text, open);
             out.append(placeholder(text.substring(open + OPEN.length(), close), work));
             if (out.length() > CHARACTERS_MAX) {
-                throw new FaultException("grows beyond " + CHARACTERS_MAX + " characters by its placeholders");
+                throw new FaultException("exceeds " + CHARACTERS_MAX + " characters after resolving placeholders");
             }
             at = close + 1;
         }
@@ -159,6 +159,6 @@ public final class Placeholders {
                 return i;
             }
         }
-        throw new FaultException("has a ${ without its }; if it is no placeholder, write \\${");
+        throw new FaultException("has an unclosed ${; to use it literally, write \\${");
     }
 }

@@ -59,7 +59,7 @@ public final class RecordBinder {
     }
 
     private static UnfitValueException missing(String path) {
-        return new UnfitValueException(path, "is missing, and has no default");
+        return new UnfitValueException(path, "is missing and has no default");
     }
 
     private static boolean isRecord(Type type) {
@@ -73,7 +73,7 @@ public final class RecordBinder {
             return generic(raw, generic.getActualTypeArguments(), tree, path, fallback);
         }
         if (!(type instanceof Class<?> known)) {
-            throw new IllegalArgumentException(path + ": no conversion to " + type.getTypeName());
+            throw new IllegalArgumentException(path + ": cannot convert to " + type.getTypeName());
         }
         if (known.isRecord() && !(tree != null && tree.text() != null && Scalars.knows(known))) {
             return tree == null && fallback != null ? fallback : record(known, tree, path, fallback);
@@ -109,7 +109,7 @@ public final class RecordBinder {
         if (raw == Map.class) {
             return tree == null && fallback != null ? fallback : map(arguments, tree, path);
         }
-        throw new IllegalArgumentException(path + ": no conversion to " + raw.getName());
+        throw new IllegalArgumentException(path + ": cannot convert to " + raw.getName());
     }
 
     private static List<Object> items(Type type, @Nullable TextTree tree, String path) throws UnfitValueException {
@@ -141,7 +141,7 @@ public final class RecordBinder {
             return map;
         }
         if (!(types[0] instanceof Class<?> keyType)) {
-            throw new IllegalArgumentException(path + ": no conversion to " + types[0].getTypeName());
+            throw new IllegalArgumentException(path + ": cannot convert to " + types[0].getTypeName());
         }
         Map<String, TextTree> values = new LinkedHashMap<>();
         if (types[1] instanceof Class<?> valueType && !valueType.isRecord()) {
@@ -193,7 +193,7 @@ public final class RecordBinder {
             component.getAccessor().setAccessible(true);
             return component.getAccessor().invoke(owner);
         } catch (ReflectiveOperationException e) {
-            throw new IllegalArgumentException("can't read " + component, e);
+            throw new IllegalArgumentException("cannot read " + component, e);
         }
     }
 
@@ -209,7 +209,7 @@ public final class RecordBinder {
         } catch (NoSuchMethodException e) {
             return null; // most records have none
         } catch (ReflectiveOperationException e) {
-            throw new IllegalArgumentException("the defaults of " + type.getName() + " can't be made", e);
+            throw new IllegalArgumentException("cannot create the defaults of " + type.getName(), e);
         }
     }
 
@@ -239,7 +239,7 @@ public final class RecordBinder {
         } catch (InvocationTargetException e) {
             throw new UnfitValueException("", (path.isEmpty() ? "" : path + ": ") + refusal(e.getCause(), tree));
         } catch (ReflectiveOperationException e) {
-            throw new IllegalArgumentException("no " + type.getName() + " can be made", e);
+            throw new IllegalArgumentException("cannot instantiate " + type.getName(), e);
         }
     }
 
@@ -247,7 +247,7 @@ public final class RecordBinder {
     private static String refusal(@Nullable Throwable cause, @Nullable TextTree tree) {
         String message = cause == null ? null : cause.getMessage();
         if (message == null || tree == null) {
-            return "refused by the record: "
+            return "rejected by the record's constructor: "
                     + (cause == null ? "" : cause.getClass().getSimpleName());
         }
         List<String> hidden = new ArrayList<>();
@@ -257,7 +257,7 @@ public final class RecordBinder {
             secret[0] |= leaf.isSecret();
         });
         if (secret[0]) {
-            return "refused by the record, whose message may have a secret";
+            return "rejected by the record's constructor (message omitted because it may contain a secret)";
         }
         hidden.sort((a, b) -> b.length() - a.length()); // so that no part of one is left behind
         for (String text : hidden) {

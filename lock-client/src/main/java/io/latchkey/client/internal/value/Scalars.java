@@ -32,12 +32,12 @@ public final class Scalars {
             Path.class, text -> Path.of(text.strip()),
             URI.class, text -> URI.create(text.strip()));
     private static final Map<Class<?>, String> WANTED = Map.of(
-            Integer.class, "a whole number of 32 bits",
-            Long.class, "a whole number of 64 bits",
+            Integer.class, "a 32-bit integer",
+            Long.class, "a 64-bit integer",
             Double.class, "a number",
             Boolean.class, "true or false",
-            Duration.class, "a duration like 250ms, 2s, 5m, 1h, 7d or PT1M30S",
-            ByteSize.class, "a size like 64KB, 10MB or 2GB");
+            Duration.class, "a duration such as 250ms, 2s, 5m, 1h, 7d or PT1M30S",
+            ByteSize.class, "a size such as 64KB, 10MB or 2GB");
     private static final Map<Class<?>, Class<?>> BOXES = Map.of(
             int.class, Integer.class, long.class, Long.class, double.class, Double.class, boolean.class, Boolean.class);
 
@@ -75,14 +75,14 @@ public final class Scalars {
         }
         Method factory = factory(type);
         if (factory == null) {
-            throw new IllegalArgumentException("no conversion to " + type.getName());
+            throw new IllegalArgumentException("cannot convert to " + type.getName());
         }
         try {
             return factory.invoke(null, text.strip());
         } catch (InvocationTargetException e) {
             return null;
         } catch (IllegalAccessException e) {
-            throw new IllegalArgumentException("no conversion to " + type.getName() + ", which is not public", e);
+            throw new IllegalArgumentException("cannot convert to " + type.getName() + " because it is not public", e);
         }
     }
 
@@ -128,7 +128,7 @@ public final class Scalars {
         return switch (text.strip().toLowerCase(Locale.ROOT)) {
             case "true" -> true;
             case "false" -> false;
-            default -> throw new IllegalArgumentException("neither true nor false");
+            default -> throw new IllegalArgumentException("must be true or false");
         };
     }
 

@@ -136,7 +136,8 @@ public final class TextTree {
         Map<Integer, TextTree> byNumber = new TreeMap<>();
         for (Map.Entry<String, TextTree> each : below.entrySet()) {
             if (!(Scalars.parse(each.getKey(), Integer.class) instanceof Integer number)) {
-                throw new UnfitValueException(each.getValue().place, "is no item of a list, whose names are numbers");
+                throw new UnfitValueException(
+                        each.getValue().place, "is not a list item; list indexes must be numbers");
             }
             byNumber.put(number, each.getValue());
         }
@@ -158,7 +159,8 @@ public final class TextTree {
             }
             if (found != null) {
                 throw new UnfitValueException(
-                        each.getValue().place, "means the same as " + found.place + "; remove one");
+                        each.getValue().place,
+                        "conflicts with " + found.place + ", which binds to the same property; remove one");
             }
             found = each.getValue();
         }

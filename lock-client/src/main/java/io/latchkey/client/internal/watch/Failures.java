@@ -30,7 +30,8 @@ public final class Failures {
     private static String reason(ClientCore core, Code code) {
         return switch (code) {
             case UNAVAILABLE, CONNECTION_LOST ->
-                "no connection in time; last trouble: " + core.session().lastTrouble();
+                "timed out waiting for a connection; last error: "
+                        + core.session().lastTrouble();
             case SESSION_EXPIRED -> "the session expired";
             case CLOSED -> "the client has been closed";
             default -> code.asAnswer();
@@ -39,6 +40,6 @@ public final class Failures {
 
     /** For a change that may or may not have been done. */
     public static OutcomeUnknownException unknown(String what, String why) {
-        return new OutcomeUnknownException(what + ": " + why + "; it may have been changed or not");
+        return new OutcomeUnknownException(what + ": " + why + "; the write may or may not have been applied");
     }
 }

@@ -22,7 +22,7 @@ public record NamedNode(String root, String kind, String name) {
     /** Checks the name. */
     public NamedNode {
         if (name.isEmpty() || name.length() > NAME_CHARACTERS_MAX) {
-            throw new IllegalArgumentException("a name has 1 to " + NAME_CHARACTERS_MAX + " characters");
+            throw new IllegalArgumentException("a name must have 1 to " + NAME_CHARACTERS_MAX + " characters");
         }
         ZPath.requireBelow(root + "/" + kind, name);
     }

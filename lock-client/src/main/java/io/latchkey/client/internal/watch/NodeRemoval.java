@@ -117,14 +117,14 @@ public final class NodeRemoval {
 
     private void end(boolean wasThere) {
         if (!result.complete(wasThere)) {
-            LOG.info("{}, whose removal had been refused, is gone", path);
+            LOG.info("{} was removed on retry", path);
         }
     }
 
     private void refused(Code code) {
         String trouble = "cannot remove " + path + " yet: " + code.asAnswer();
         if (result.completeExceptionally(new ServiceUnavailableException(trouble))) {
-            LOG.warn("{}; it is asked again until the session ends", trouble);
+            LOG.warn("{}; retrying until the session ends", trouble);
         }
         refusedPauseMillis = Math.min(REFUSED_PAUSE_MILLIS_MAX, 2 * refusedPauseMillis);
         core.loop().after(refusedPauseMillis, this::ask);

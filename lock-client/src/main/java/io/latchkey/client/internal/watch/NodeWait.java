@@ -64,7 +64,7 @@ public final class NodeWait extends Wait<Boolean> {
         if (core.session().state() == ConnectionState.CONNECTED) {
             succeed(false);
         } else {
-            fail(new ServiceUnavailableException(what + ": no connection when the time was up; last trouble: "
+            fail(new ServiceUnavailableException(what + ": timed out while disconnected; last error: "
                     + core.session().lastTrouble()));
         }
     }

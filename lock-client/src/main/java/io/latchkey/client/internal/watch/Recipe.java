@@ -353,7 +353,7 @@ public abstract class Recipe<T> extends Wait<T> {
         if (leaving != null) {
             succeed(leaving);
         } else {
-            fail(new ServiceUnavailableException(what + ": no answer when the time was up; last trouble: "
+            fail(new ServiceUnavailableException(what + ": timed out waiting for a response; last error: "
                     + core.session().lastTrouble()));
         }
     }

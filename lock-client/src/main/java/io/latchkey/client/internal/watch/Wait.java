@@ -30,7 +30,7 @@ public abstract class Wait<T> {
     /** How many milliseconds a timer has to run for a wait, at least. */
     public static long millis(Duration wait) {
         if (wait.isNegative()) {
-            throw new IllegalArgumentException("a wait of " + wait + " is negative");
+            throw new IllegalArgumentException("the wait time must not be negative, but is " + wait);
         }
         return wait.compareTo(LONGEST) > 0
                 ? LONGEST.toMillis()

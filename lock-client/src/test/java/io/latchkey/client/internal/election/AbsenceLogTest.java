@@ -19,9 +19,9 @@ class AbsenceLogTest {
             absence.tell("no connection in time; last trouble: b.example/10.0.0.2:2181: no answer for 3502 ms");
             assertThat(log.messages())
                     .containsExactly(
-                            "not a candidate of captain for now, and tries again:"
+                            "cannot join election captain; retrying:"
                                     + " no connection in time; last trouble: /127.0.0.1:2181: no answer for 3433 ms",
-                            "not a candidate of captain for now, and tries again:"
+                            "cannot join election captain; retrying:"
                                     + " no connection in time; last trouble: /127.0.0.1:2181: Connection refused");
             log.clear();
             absence.end();
@@ -29,8 +29,8 @@ class AbsenceLogTest {
             absence.tell("no connection in time; last trouble: /127.0.0.1:2181: Connection refused");
             assertThat(log.messages())
                     .containsExactly(
-                            "a candidate of captain again",
-                            "not a candidate of captain for now, and tries again:"
+                            "rejoined election captain",
+                            "cannot join election captain; retrying:"
                                     + " no connection in time; last trouble: /127.0.0.1:2181: Connection refused");
         }
     }

@@ -150,7 +150,7 @@ class DialerTest {
         assertThat(dialled).containsExactly("127.0.0.1:3");
         assertThat(failures)
                 .containsExactlyInAnyOrder(
-                        "nowhere:1: unknown host", "silent:2: its name was not found in time", "/127.0.0.1:3: refused");
+                        "nowhere:1: unknown host", "silent:2: DNS lookup timed out", "/127.0.0.1:3: refused");
     }
 
     @Test

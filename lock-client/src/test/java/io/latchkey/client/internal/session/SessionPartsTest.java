@@ -38,7 +38,7 @@ class SessionPartsTest {
                 List.of("", "a,", ",", "a:", "a:x", "a:0", "a:65536", ":1", "[::1", "[::1]x", "a/b//c", "a/..")) {
             assertThatThrownBy(() -> ConnectString.parse(bad)).as(bad).isInstanceOf(IllegalArgumentException.class);
         }
-        assertThatThrownBy(() -> ConnectString.parse("a:x")).hasMessageContaining("'x' is not a port");
+        assertThatThrownBy(() -> ConnectString.parse("a:x")).hasMessageContaining("invalid port 'x'");
         assertThatThrownBy(() -> ConnectString.parse("http://a:8080")).hasMessageContaining("not a URL");
     }
 
@@ -46,15 +46,15 @@ class SessionPartsTest {
     void a_port_of_another_kind_is_known_by_its_first_bytes() {
         Link.FrameSplitter splitter = new Link.FrameSplitter(in -> {});
         assertThatThrownBy(() -> splitter.accept("HTTP/1.1 400".getBytes(StandardCharsets.US_ASCII)))
-                .hasMessageContaining("a port for HTTP");
+                .hasMessageContaining("an HTTP port");
         assertThatThrownBy(() -> new Link.FrameSplitter(in -> {}).accept(new byte[] {0x15, 3, 3, 0, 2, 2, 80}))
-                .hasMessageContaining("wants TLS");
+                .hasMessageContaining("requires TLS");
     }
 
     @Test
     void authorities_that_are_not_there_are_named() {
         assertThatThrownBy(() -> Authorities.trusting(Path.of("/none/ca.crt")))
-                .hasMessage("there is no file /none/ca.crt");
+                .hasMessage("file /none/ca.crt does not exist");
     }
 
     @Test

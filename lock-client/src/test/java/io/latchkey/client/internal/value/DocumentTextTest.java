@@ -39,12 +39,12 @@ class DocumentTextTest {
     @Test
     void errors_have_the_line_and_nothing_of_the_text() {
         assertThatThrownBy(() -> texts("a.yaml", "password: s3cret\n  x: s3cret"))
-                .hasMessageStartingWith("has an error in line 2, column 4")
+                .hasMessageStartingWith("has a syntax error at line 2, column 4")
                 .hasMessageNotContaining("s3cret");
         assertThatThrownBy(() -> texts("a.json", "{\"a\": 1")).hasMessageContaining("line 1");
-        assertThatThrownBy(() -> texts("a.yaml", "a: 1\na: 2")).hasMessage("has a twice (line 2)");
+        assertThatThrownBy(() -> texts("a.yaml", "a: 1\na: 2")).hasMessage("contains the duplicate key a (line 2)");
         assertThatThrownBy(() -> texts("a.properties", "a=\\u12")).hasMessageContaining("\\u");
-        assertThatThrownBy(() -> texts("a.yaml", "a: &a [*a]")).hasMessageContaining("alias within");
+        assertThatThrownBy(() -> texts("a.yaml", "a: &a [*a]")).hasMessageContaining("recursive alias");
         assertThatThrownBy(() -> texts("a.yaml", "a: \u0000")).hasMessageContaining("special characters");
         assertThatThrownBy(() -> DocumentText.of("a.conf")).hasMessageContaining(".yaml");
     }
@@ -55,13 +55,13 @@ class DocumentTextTest {
         for (int i = 1; i < 9; i++) {
             laughs.append("a%d: &a%d [%s]\n".formatted(i, i, ("*a" + (i - 1) + ", ").repeat(10)));
         }
-        assertThatThrownBy(() -> texts("a.yaml", laughs.toString())).hasMessageContaining("more than 1000000 places");
+        assertThatThrownBy(() -> texts("a.yaml", laughs.toString())).hasMessageContaining("more than 1000000 values");
     }
 
     @Test
     void records_are_made_of_documents_too() throws Exception {
         TextTree tree = DocumentText.of("a.yaml").read("zone:\n  name: eu\n  ports: [80, x]\n");
         assertThatThrownBy(() -> RecordBinder.bind(Zone.class, tree.at("zone", ""), "zone"))
-                .hasMessage("zone.ports[1] (line 3) is not a whole number of 32 bits");
+                .hasMessage("zone.ports[1] (line 3) is not a 32-bit integer");
     }
 }

@@ -65,14 +65,14 @@ class PlaceholdersTest {
     @Test
     void errors_say_what_is_wrong() {
         assertFault("${absent}", "has a placeholder for absent, which does not exist");
-        assertFault("${open", "has a ${ without its }; if it is no placeholder, write \\${");
+        assertFault("${open", "has an unclosed ${; to use it literally, write \\${");
         keys.put("binary", null);
-        assertFault("${binary}", "has a placeholder for binary, which can't be read");
+        assertFault("${binary}", "has a placeholder for binary, which cannot be read");
         keys.put("a", "${b}");
         keys.put("b", "${c:default}");
         keys.put("c", "${a}");
-        assertFault("${a}", "has placeholders that lead in a circle: a -> b -> c -> a");
-        assertFault("${it}", "has placeholders that lead in a circle: it -> it");
+        assertFault("${a}", "has circular placeholders: a -> b -> c -> a");
+        assertFault("${it}", "has circular placeholders: it -> it");
     }
 
     /** Each level is ten times as long as the one below it. */
@@ -82,7 +82,7 @@ class PlaceholdersTest {
         for (int i = 1; i < 50; i++) {
             keys.put(String.valueOf(i), ("${" + (i - 1) + "}").repeat(10));
         }
-        assertFault("${49}", "grows beyond 1000000 characters by its placeholders");
+        assertFault("${49}", "exceeds 1000000 characters after resolving placeholders");
         keys.put("0", "");
         assertThat(fill("${49}").text()).isEmpty();
     }

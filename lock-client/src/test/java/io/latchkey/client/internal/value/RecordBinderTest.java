@@ -106,17 +106,17 @@ class RecordBinderTest {
         assertThat(bind(Pool.class, Map.of("max.size", "30")).maxSize()).isEqualTo(20);
         assertThatThrownBy(() -> bind(Pool.class, Map.of("max-size", "30", "maxSize", "40")))
                 .isInstanceOf(UnfitValueException.class)
-                .hasMessageContaining("means the same as pool.max");
+                .hasMessageContaining("conflicts with pool.max");
     }
 
     @Test
     void errors_name_the_key_and_never_its_value() {
         assertThatThrownBy(() -> bind(Pool.class, Map.of("max-size", "s3cret")))
-                .hasMessage("pool.max-size is not a whole number of 32 bits");
+                .hasMessage("pool.max-size is not a 32-bit integer");
         assertThatThrownBy(() -> bind(Pool.class, Map.of("servers[0].port", "1")))
-                .hasMessage("pool.servers[0].host is missing, and has no default");
+                .hasMessage("pool.servers[0].host is missing and has no default");
         assertThatThrownBy(() -> bind(Pool.class, Map.of("servers.x.host", "a")))
-                .hasMessage("pool.servers.x.host is no item of a list, whose names are numbers");
+                .hasMessage("pool.servers.x.host is not a list item; list indexes must be numbers");
         assertThatThrownBy(() -> bind(Range.class, Map.of("min", "51", "max", "40")))
                 .hasMessage("pool: min … is above max …");
         assertThatThrownBy(() -> bind(Unknown.class, Map.of("thread", "x")))
