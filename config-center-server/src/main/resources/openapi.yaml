@@ -2,18 +2,19 @@ openapi: 3.1.0
 info:
   title: Latchkey HTTP API
   version: "1"
-  summary: Configuration, locks and cluster of a Latchkey ensemble
+  summary: Configuration, locks and cluster management for Latchkey
   description: |
-    A *namespace* holds *keys*; a key may have levels, as in `db/url`, which are written with plain slashes. Names are
-    percent-encoded UTF-8. Each change of a key is a *version*: 1, 2, 3, going on when the key is deleted and made
-    again. Changes can be made conditional on the version that was read (`If-Match`), so that nobody overruns anybody.
+    A *namespace* contains *keys*. A key can have several segments separated by slashes, such as `db/url`. Names are
+    percent-encoded UTF-8. Each change to a key creates a *version* (1, 2, 3); numbering continues if the key is
+    deleted and re-created. To prevent lost updates, make a write conditional on the version that you read
+    (`If-Match`).
 
-    Zxids and session ids are strings, since they don't fit into JavaScript's numbers. Refusals are problems as in
-    RFC 9457: `detail` says what is wrong and what to do.
+    Zxids and session IDs are strings because they exceed the range of JavaScript numbers. Errors are RFC 9457 problem
+    documents; `detail` describes the cause and the fix.
 
-    As long as there are no users, whoever reaches the server may use it; some operations want the administrator's key.
-    From the first user on, each request says who sends it: by a token (`Authorization: Bearer`), a name and a password
-    (`Basic`), or the cookie of the sign-in page. 401 means that nobody is known by that, 403 that no rule allows it.
+    Until the first user is created, requests are not authenticated, and some operations require the admin key. After
+    that, every request must authenticate with an access token (`Authorization: Bearer`), a user name and password
+    (`Basic`), or the sign-in cookie. 401 means that authentication failed, and 403 that permission was denied.
   license:
     name: Apache-2.0
     identifier: Apache-2.0
@@ -31,7 +32,7 @@ paths:
     get:
       tags: [configuration]
       operationId: listNamespaces
-      summary: All namespaces, sorted
+      summary: List namespaces in sorted order
       parameters:
         - $ref: "#/components/parameters/Consistency"
       responses:
@@ -45,25 +46,27 @@ paths:
     put:
       tags: [configuration]
       operationId: createNamespace
-      summary: Make a namespace
+      summary: Create a namespace
       parameters:
         - $ref: "#/components/parameters/Namespace"
         - name: If-None-Match
           in: header
-          description: With this header the answer is 412 if the namespace exists
+          description: If set, the response is 412 if the namespace exists
           schema: {type: string}
         - name: withSettings
           in: query
-          description: Whether it gets back the settings, drafts and gray releases with which it was removed, as far as it has no others now
+          description: >-
+            Restore the settings, drafts and gray releases that the namespace had when it was deleted, unless it has
+            newer ones
           schema: {type: boolean, default: false}
       responses:
         "200":
-          description: The namespace exists already
+          description: The namespace already exists
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Namespace"}
         "201":
-          description: Made
+          description: Created
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Namespace"}
@@ -71,21 +74,23 @@ paths:
     delete:
       tags: [configuration]
       operationId: deleteNamespace
-      summary: Remove a namespace that has no keys
-      description: Empty folders in it go too. The history of its former keys stays.
+      summary: Delete an empty namespace
+      description: Empty folders are deleted too. The history of deleted keys is retained.
       parameters:
         - $ref: "#/components/parameters/Namespace"
         - name: withSettings
           in: query
-          description: Whether its settings, drafts and gray releases go too, until they are brought back; otherwise the next namespace of that name has them
+          description: >-
+            Also remove the settings, drafts and gray releases, which can be restored later. Otherwise the next
+            namespace with this name inherits them
           schema: {type: boolean, default: false}
         - name: dryRun
           in: query
-          description: Changes nothing, and tells what would go with it; only together with withSettings
+          description: Report what would be removed without changing anything. Requires withSettings
           schema: {type: boolean, default: false}
       responses:
         "200":
-          description: What would go with it
+          description: The result of the dry run
           content:
             application/json:
               schema:
@@ -94,16 +99,16 @@ paths:
                 properties:
                   name: {type: string}
                   replacesEarlier: {type: boolean, description: Whether it discards the retained settings of an earlier namespace with this name}
-                  drafts: {type: integer, description: How many drafts it has}
-                  gray: {type: integer, description: How many gray releases it has}
+                  drafts: {type: integer, description: Number of drafts}
+                  gray: {type: integer, description: Number of gray releases}
         "204":
-          description: Removed
+          description: Deleted
         default: {$ref: "#/components/responses/Problem"}
   /api/v1/namespaces/{namespace}/keys:
     get:
       tags: [configuration]
       operationId: listKeys
-      summary: Keys in the order of their characters, page by page
+      summary: List keys in lexicographic order, with pagination
       parameters:
         - $ref: "#/components/parameters/Namespace"
         - $ref: "#/components/parameters/Consistency"
@@ -112,11 +117,11 @@ paths:
           schema: {type: integer, minimum: 1, maximum: 1000, default: 100}
         - name: after
           in: query
-          description: Only keys behind this one; it need not exist
+          description: Return only keys after this one, which does not have to exist
           schema: {type: string}
       responses:
         "200":
-          description: A page
+          description: A page of keys
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Keys"}
@@ -125,7 +130,7 @@ paths:
     get:
       tags: [configuration]
       operationId: listDeletedKeys
-      summary: Keys that are deleted and can be brought back by a rollback, the one that was deleted last first
+      summary: List deleted keys that can be restored, most recently deleted first
       parameters:
         - $ref: "#/components/parameters/Namespace"
         - $ref: "#/components/parameters/Consistency"
@@ -134,7 +139,7 @@ paths:
           schema: {type: integer, minimum: 1, maximum: 10000, default: 100}
       responses:
         "200":
-          description: Their deletions; a rollback restores the version before
+          description: The deletions. Roll back to the preceding version to restore a key
           content:
             application/json:
               schema: {$ref: "#/components/schemas/DeletedKeys"}
@@ -143,19 +148,19 @@ paths:
     get:
       tags: [configuration]
       operationId: waitForChange
-      summary: Wait for the next change, without an event stream
+      summary: Long-poll for the next change
       parameters:
         - $ref: "#/components/parameters/Namespace"
         - name: after
           in: query
-          description: The `zxid` of the answer before; without it, the answer says where to begin
+          description: The `zxid` of the previous response. If omitted, the response returns the zxid to start from
           schema: {type: string}
         - name: waitMs
           in: query
           schema: {type: integer, minimum: 0, maximum: 60000, default: 0}
       responses:
         "200":
-          description: What one transaction has changed; nothing if the time is over
+          description: The changes of one transaction, or none if the wait timed out
           content:
             application/json:
               schema:
@@ -163,8 +168,8 @@ paths:
                 required: [zxid, restart, changes]
                 properties:
                   zxid: {$ref: "#/components/schemas/Zxid"}
-                  restart: {type: boolean, description: "Too much has happened since: read all values again, then go on from this zxid"}
-                  complete: {type: boolean, description: "With these changes, values that were right at `after` are those of this zxid. Otherwise there are more to come, and between them a mixture that never was: read all values again"}
+                  restart: {type: boolean, description: "The changes since `after` are no longer available. Reload all values, then continue from this zxid"}
+                  complete: {type: boolean, description: "True if applying these changes to the values at `after` yields the state at this zxid. If false, more changes follow and intermediate states may be inconsistent, so reload all values"}
                   changes:
                     type: array
                     items: {$ref: "#/components/schemas/Change"}
@@ -173,24 +178,25 @@ paths:
     get:
       tags: [configuration]
       operationId: getDelivery
-      summary: Whether a change has arrived at the applications that follow its keys
+      summary: Get the delivery status of a change for each subscribed instance
       parameters:
         - $ref: "#/components/parameters/Namespace"
         - $ref: "#/components/parameters/Consistency"
         - name: zxid
           in: query
-          description: Of the change, as the answer to it has it; without it, the last change
+          description: The zxid from the write response. Defaults to the latest change
           schema: {type: string}
         - name: known
           in: query
-          description: The `revision` of the answer before; with `waitMs`, the next one waits for something new
+          description: >-
+            The `revision` of the previous response. With `waitMs`, the request waits until the status changes
           schema: {type: string}
         - name: waitMs
           in: query
           schema: {type: integer, minimum: 0, maximum: 60000, default: 0}
       responses:
         "200":
-          description: What has become of it at each client
+          description: The status of each instance
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Delivery"}
@@ -199,13 +205,13 @@ paths:
     get:
       tags: [configuration]
       operationId: listFollowers
-      summary: All clients that follow something in a namespace, and whether each has its last change
+      summary: List the instances subscribed to a namespace and whether each has its latest change
       parameters:
         - $ref: "#/components/parameters/Namespace"
         - $ref: "#/components/parameters/Consistency"
       responses:
         "200":
-          description: The clients; `pending` are those that lack a change
+          description: The instances. `pending` counts those that lack a change
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Followers"}
@@ -214,7 +220,7 @@ paths:
     get:
       tags: [configuration]
       operationId: getKey
-      summary: A value and the revision that set it
+      summary: Get a value and its version metadata
       parameters:
         - $ref: "#/components/parameters/Namespace"
         - $ref: "#/components/parameters/Key"
@@ -238,7 +244,9 @@ paths:
       tags: [configuration]
       operationId: putKey
       summary: Set a value
-      description: The body is the value, byte for byte, of at most 1,000,000 bytes. Missing folders, and the namespace, are made.
+      description: >-
+        The body is the raw value, at most 1,000,000 bytes. The namespace and missing folders are created
+        automatically.
       parameters:
         - $ref: "#/components/parameters/Namespace"
         - $ref: "#/components/parameters/Key"
@@ -250,14 +258,14 @@ paths:
       requestBody: {$ref: "#/components/requestBodies/Value"}
       responses:
         "200": &changed
-          description: The key has a new version; or its old one, if the value is the same
+          description: The key was updated, or kept its version because the value is unchanged
           headers:
             ETag: {$ref: "#/components/headers/Version"}
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Written"}
         "201": &made
-          description: The key is new, or was made again
+          description: The key was created or re-created
           headers:
             ETag: {$ref: "#/components/headers/Version"}
           content:
@@ -267,8 +275,9 @@ paths:
     delete:
       tags: [configuration]
       operationId: deleteKey
-      summary: Remove a key
-      description: Its versions stay and can be restored. If other keys lie below it, only its value is removed.
+      summary: Delete a key
+      description: >-
+        The key's versions are retained and can be restored. If the key has child keys, only its value is deleted.
       parameters:
         - $ref: "#/components/parameters/Namespace"
         - $ref: "#/components/parameters/Key"
@@ -277,7 +286,7 @@ paths:
         - $ref: "#/components/parameters/Comment"
       responses:
         "200": &deleted
-          description: Removed; the deletion is a version too
+          description: Deleted. The deletion is recorded as a version
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Change"}
@@ -286,7 +295,7 @@ paths:
     get:
       tags: [configuration]
       operationId: getHistory
-      summary: The kept versions of a key, newest first, or one of them with its value
+      summary: List the retained versions of a key, newest first, or get one version with its value
       parameters:
         - $ref: "#/components/parameters/Namespace"
         - $ref: "#/components/parameters/Key"
@@ -294,7 +303,7 @@ paths:
         - $ref: "#/components/parameters/Version"
       responses:
         "200": &history
-          description: The versions, or the one that was asked for
+          description: The versions, or the requested version
           content:
             application/json:
               schema:
@@ -306,7 +315,7 @@ paths:
     post:
       tags: [configuration]
       operationId: rollbackKey
-      summary: Set the value of an earlier version again, as a new version
+      summary: Roll back a key by publishing an earlier value as a new version
       parameters:
         - $ref: "#/components/parameters/Namespace"
         - $ref: "#/components/parameters/Key"
@@ -321,7 +330,7 @@ paths:
     get:
       tags: [configuration]
       operationId: getValue
-      summary: As getKey, with the key in the query
+      summary: Same as getKey, with the key as a query parameter
       parameters:
         - $ref: "#/components/parameters/Namespace"
         - $ref: "#/components/parameters/KeyInQuery"
@@ -336,7 +345,7 @@ paths:
     put:
       tags: [configuration]
       operationId: putValue
-      summary: As putKey, with the key in the query
+      summary: Same as putKey, with the key as a query parameter
       parameters:
         - $ref: "#/components/parameters/Namespace"
         - $ref: "#/components/parameters/KeyInQuery"
@@ -353,7 +362,7 @@ paths:
     delete:
       tags: [configuration]
       operationId: deleteValue
-      summary: As deleteKey, with the key in the query
+      summary: Same as deleteKey, with the key as a query parameter
       parameters:
         - $ref: "#/components/parameters/Namespace"
         - $ref: "#/components/parameters/KeyInQuery"
@@ -367,7 +376,7 @@ paths:
     get:
       tags: [configuration]
       operationId: getHistoryOfValue
-      summary: As getHistory, with the key in the query
+      summary: Same as getHistory, with the key as a query parameter
       parameters:
         - $ref: "#/components/parameters/Namespace"
         - $ref: "#/components/parameters/KeyInQuery"
@@ -380,7 +389,7 @@ paths:
     post:
       tags: [configuration]
       operationId: rollbackValue
-      summary: As rollbackKey, with the key in the query
+      summary: Same as rollbackKey, with the key as a query parameter
       parameters:
         - $ref: "#/components/parameters/Namespace"
         - $ref: "#/components/parameters/KeyInQuery"
@@ -395,25 +404,27 @@ paths:
     get:
       tags: [configuration]
       operationId: listValues
-      summary: All keys below a prefix with their values, as they are or as they were
+      summary: Get the current or past values of all keys under a prefix
       parameters:
         - $ref: "#/components/parameters/Namespace"
         - $ref: "#/components/parameters/Consistency"
         - $ref: "#/components/parameters/At"
         - name: prefix
           in: query
-          description: What the keys begin with
+          description: Key prefix
           schema: {type: string}
         - name: after
           in: query
-          description: The last key of the page before
+          description: The last key of the previous page
           schema: {type: string}
         - name: limit
           in: query
           schema: {type: integer, minimum: 1, maximum: 100000, default: 10000}
         - name: partly
           in: query
-          description: "With `at`, 1: keys whose history does not reach back so far are named in `unknown`, in place of a refusal"
+          description: >-
+            If 1 and `at` is set, keys whose history does not cover that point are listed in `unknown` instead of
+            failing the request
           schema: {type: integer, minimum: 0, maximum: 1, default: 0}
       responses:
         "200":
@@ -426,7 +437,7 @@ paths:
     get:
       tags: [releases]
       operationId: listReleases
-      summary: What was changed together, the newest first
+      summary: List releases, newest first
       parameters:
         - $ref: "#/components/parameters/Namespace"
         - $ref: "#/components/parameters/Consistency"
@@ -439,7 +450,7 @@ paths:
           schema: {type: integer, minimum: 1, maximum: 1000, default: 50}
       responses:
         "200":
-          description: Releases that changed something the sender may read
+          description: Releases that changed at least one key that the caller can read
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Releases"}
@@ -447,7 +458,7 @@ paths:
     post:
       tags: [releases]
       operationId: publishRelease
-      summary: Change several keys, all or none
+      summary: Change several keys atomically
       parameters:
         - $ref: "#/components/parameters/Namespace"
         - $ref: "#/components/parameters/Check"
@@ -458,7 +469,7 @@ paths:
             schema:
               type: object
               additionalProperties: false
-              description: With either `changes` or `drafts`
+              description: Must contain either `changes` or `drafts`
               properties:
                 author: {type: string, maxLength: 200}
                 comment: {type: string, maxLength: 2000}
@@ -467,16 +478,17 @@ paths:
                   minItems: 1
                   items: {$ref: "#/components/schemas/WantedChange"}
                 drafts:
-                  description: Whose drafts to publish; true for all
+                  description: Keys whose drafts to publish, or true for all drafts
                   oneOf:
                     - {type: boolean, const: true}
                     - {type: array, minItems: 1, items: {type: string}}
-                    - {type: array, minItems: 1, description: "The same in the versions that the sender has looked at", items: {$ref: "#/components/schemas/SeenDraft"}}
-                dryRun: {type: boolean, default: false, description: "Change nothing, and answer as if all was so already; or with what would be refused"}
-                override: &override {type: boolean, default: false, description: Past the review of the namespace; takes the right to administer it and a comment}
+                    - {type: array, minItems: 1, description: Keys with the draft versions that the caller reviewed, items: {$ref: "#/components/schemas/SeenDraft"}}
+                dryRun: {type: boolean, default: false, description: Validate the release without changing anything}
+                override: &override {type: boolean, default: false, description: Bypass review. Requires a comment and administer permission on the namespace}
       responses: &released
         "200":
-          description: There is no new release, since all was so already, or since `gray` has begun
+          description: >-
+            No release was created, because nothing changed or because a gray release was started (see `gray`)
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Unreleased"}
@@ -490,7 +502,7 @@ paths:
     get:
       tags: [releases]
       operationId: getRelease
-      summary: What a release changed, with the values before and after
+      summary: Get a release with the previous and new values
       parameters:
         - $ref: "#/components/parameters/Namespace"
         - $ref: "#/components/parameters/Release"
@@ -506,7 +518,7 @@ paths:
     post:
       tags: [releases]
       operationId: undoRelease
-      summary: Give the keys that a release changed their values from before it, as a new release
+      summary: Roll back a release by publishing the previous values as a new release
       parameters:
         - $ref: "#/components/parameters/Namespace"
         - $ref: "#/components/parameters/Release"
@@ -520,7 +532,7 @@ paths:
               properties:
                 author: {type: string, maxLength: 200}
                 comment: {type: string, maxLength: 2000}
-                force: {type: boolean, default: false, description: Also keys that were changed again since}
+                force: {type: boolean, default: false, description: Also roll back keys that have changed since the release}
                 split: &split
                   type: boolean
                   default: false
@@ -533,13 +545,15 @@ paths:
     get:
       tags: [releases]
       operationId: listGrayReleases
-      summary: Changes that only some applications have, with what has become of them there
+      summary: List gray (canary) releases with their delivery status
       parameters:
         - $ref: "#/components/parameters/Namespace"
         - $ref: "#/components/parameters/Consistency"
       responses:
         "200":
-          description: Those that have something the sender may read; of two with the same key, the first counts
+          description: >-
+            Gray releases that contain a key that the caller can read. If two contain the same key, the first takes
+            precedence
           content:
             application/json:
               schema:
@@ -553,7 +567,7 @@ paths:
     post:
       tags: [releases]
       operationId: startGrayRelease
-      summary: Give some applications other values
+      summary: Start a gray release
       parameters:
         - $ref: "#/components/parameters/Namespace"
         - $ref: "#/components/parameters/Check"
@@ -569,8 +583,8 @@ paths:
                   properties:
                     author: {type: string, maxLength: 200}
                     comment: {type: string, maxLength: 2000}
-                    priority: {type: integer, minimum: 0, maximum: 1000, default: 0, description: "Of two with the same key, the greater counts"}
-                    dryRun: {type: boolean, default: false, description: Only tell which connected clients would get it}
+                    priority: {type: integer, minimum: 0, maximum: 1000, default: 0, description: "If two gray releases contain the same key, the higher priority takes precedence"}
+                    dryRun: {type: boolean, default: false, description: Only report which connected instances would match}
                     override: *override
                     changes:
                       type: array
@@ -578,12 +592,12 @@ paths:
                       items: {$ref: "#/components/schemas/WantedChange"}
       responses:
         "200":
-          description: Who would get it
+          description: The matching instances
           content:
             application/json:
               schema: {$ref: "#/components/schemas/GrayPreview"}
         "201":
-          description: It has begun
+          description: The gray release was started
           content:
             application/json:
               schema: {$ref: "#/components/schemas/GrayRelease"}
@@ -592,7 +606,7 @@ paths:
     get:
       tags: [releases]
       operationId: getGrayRelease
-      summary: A gray release with the values that its applications have, and those of all others
+      summary: Get a gray release with its values and the published values
       parameters:
         - $ref: "#/components/parameters/Namespace"
         - $ref: "#/components/parameters/GrayNumber"
@@ -607,7 +621,7 @@ paths:
     put:
       tags: [releases]
       operationId: changeAudience
-      summary: Give a gray release to more applications, or to fewer
+      summary: Change the target instances of a gray release
       parameters:
         - $ref: "#/components/parameters/Namespace"
         - $ref: "#/components/parameters/GrayNumber"
@@ -623,7 +637,7 @@ paths:
                     version: {$ref: "#/components/schemas/SeenVersion"}
       responses:
         "200":
-          description: As it is now
+          description: The updated gray release
           content:
             application/json:
               schema: {$ref: "#/components/schemas/GrayRelease"}
@@ -631,21 +645,21 @@ paths:
     delete:
       tags: [releases]
       operationId: abortGrayRelease
-      summary: End it; all applications have again what is published
+      summary: Abort a gray release and revert its instances to the published values
       parameters:
         - $ref: "#/components/parameters/Namespace"
         - $ref: "#/components/parameters/GrayNumber"
       responses:
-        "204": {description: It is over}
+        "204": {description: Aborted}
         default: {$ref: "#/components/responses/Problem"}
   /api/v1/namespaces/{namespace}/gray/{number}/promote:
     post:
       tags: [releases]
       operationId: promoteGrayRelease
-      summary: Publish it for everybody, as one release, and end it
+      summary: Promote a gray release to all instances as one release
       description: >-
-        Refused with changed-since if others have published one of its keys since it began, unless `versions` tells that the sender
-        has seen that
+        Fails with changed-since if one of its keys was published after the gray release started, unless `versions`
+        contains that key's current version
       parameters:
         - $ref: "#/components/parameters/Namespace"
         - $ref: "#/components/parameters/GrayNumber"
@@ -663,14 +677,16 @@ paths:
                 versions:
                   type: object
                   additionalProperties: {type: integer, minimum: 0}
-                  description: "By key, the version that is live as the sender has seen it, 0 for none; of others, the one when it began"
-                force: {type: boolean, default: false, description: Also replace what others have published since}
+                  description: >-
+                    The current version of each key as seen by the caller, or 0 if the key does not exist. Omitted
+                    keys default to their version at the start of the gray release
+                force: {type: boolean, default: false, description: Overwrite values that were published after the gray release started}
       responses: *released
   /api/v1/namespaces/{namespace}/restore:
     post:
       tags: [releases]
       operationId: restoreNamespace
-      summary: Give all keys the values that they had at a moment, or some of them, as a new release
+      summary: Restore all or selected keys to a point in time, as a new release
       parameters:
         - $ref: "#/components/parameters/Namespace"
       requestBody:
@@ -684,13 +700,14 @@ paths:
               properties:
                 author: {type: string, maxLength: 200}
                 comment: {type: string, maxLength: 2000}
-                at: {type: string, description: "As the query parameter `at`"}
+                at: {type: string, description: Same format as the query parameter `at`}
                 versions:
                   type: object
                   minProperties: 1
                   additionalProperties: {type: integer, minimum: 0}
                   description: >-
-                    Restores these keys alone, and nothing if one of them is not live any more in the version given here, 0 for none
+                    Restore only these keys. Nothing is restored unless each key is still at the given version (0 if
+                    it does not exist)
                 split: *split
                 override: *override
       responses: *released
@@ -743,13 +760,13 @@ paths:
     get:
       tags: [releases]
       operationId: listDrafts
-      summary: Values that are proposed, and not live
+      summary: List drafts
       parameters:
         - $ref: "#/components/parameters/Namespace"
         - $ref: "#/components/parameters/Consistency"
       responses:
         "200":
-          description: The drafts for keys that the sender may read
+          description: The drafts of keys that the caller can read
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Drafts"}
@@ -758,7 +775,7 @@ paths:
     get:
       tags: [releases]
       operationId: getDraft
-      summary: A draft, with the value that is live
+      summary: Get a draft and the published value
       parameters:
         - $ref: "#/components/parameters/Namespace"
         - $ref: "#/components/parameters/Key"
@@ -775,23 +792,24 @@ paths:
     put:
       tags: [releases]
       operationId: saveDraft
-      summary: Propose a value; this ends an approval
+      summary: Save a draft, which clears its approvals
       parameters:
         - $ref: "#/components/parameters/Namespace"
         - $ref: "#/components/parameters/Key"
         - name: deletion
           in: query
           allowEmptyValue: true
-          description: Proposes to delete the key; the body is ignored
+          description: Save a draft deletion. The body is ignored
           schema: {type: string}
         - name: base
           in: query
-          description: The version of the key that the draft was made from, 0 for none. Otherwise the present one
+          description: The version that the draft is based on, or 0 for a new key. Defaults to the current version
           schema: {type: integer, minimum: 0}
         - name: first
           in: query
           description: >-
-            Who gets the value first when the draft is published: a FirstAudience as JSON, like `{"percent": 10}`
+            Gray release rules to apply when the draft is published, as a FirstAudience in JSON, such as `{"percent":
+            10}`
           schema: {type: string}
         - $ref: "#/components/parameters/IfMatch"
         - $ref: "#/components/parameters/IfNoneMatch"
@@ -811,20 +829,20 @@ paths:
     delete:
       tags: [releases]
       operationId: discardDraft
-      summary: Throw a draft away
+      summary: Discard a draft
       parameters:
         - $ref: "#/components/parameters/Namespace"
         - $ref: "#/components/parameters/Key"
         - $ref: "#/components/parameters/IfMatch"
       responses:
-        "204": {description: It is gone}
+        "204": {description: Discarded}
         default: {$ref: "#/components/responses/Problem"}
   /api/v1/namespaces/{namespace}/editors/{key}:
     put:
       tags: [configuration]
       operationId: openKey
-      summary: Say that one has a key open to change it, and hear who else has
-      description: To be repeated every few seconds; who is silent for a minute has gone. Nothing is stored.
+      summary: Register as an editor of a key and list the other editors
+      description: Repeat the request every few seconds. The registration expires after one minute and is not persisted.
       parameters:
         - $ref: "#/components/parameters/Namespace"
         - $ref: "#/components/parameters/Key"
@@ -832,7 +850,7 @@ paths:
         - $ref: "#/components/parameters/Author"
       responses:
         "200":
-          description: The others; a name is empty if nobody has signed in there or given a name
+          description: The other editors. A name is empty if that editor is anonymous
           content:
             application/json:
               schema: {type: object, required: [others], properties: {others: {type: array, items: {type: string}}}}
@@ -840,19 +858,19 @@ paths:
     delete:
       tags: [configuration]
       operationId: closeKey
-      summary: Say that one has closed it
+      summary: Unregister as an editor of a key
       parameters:
         - $ref: "#/components/parameters/Namespace"
         - $ref: "#/components/parameters/Key"
         - $ref: "#/components/parameters/Window"
       responses:
-        "204": {description: The others hear it}
+        "204": {description: Unregistered}
         default: {$ref: "#/components/responses/Problem"}
   /api/v1/namespaces/{namespace}/approvals:
     post:
       tags: [releases]
       operationId: approveDrafts
-      summary: Approve drafts of others, in the versions that were looked at
+      summary: Approve specific versions of other users' drafts
       parameters:
         - $ref: "#/components/parameters/Namespace"
       requestBody:
@@ -872,10 +890,10 @@ paths:
                     required: [key, version]
                     properties:
                       key: {type: string}
-                      version: {type: integer, minimum: 1, description: Of the draft}
+                      version: {type: integer, minimum: 1, description: The draft version}
       responses:
         "200":
-          description: They can be published, unless the answer says what is missing
+          description: Approved. The drafts can be published unless `missing` is set
           content:
             application/json:
               schema:
@@ -883,13 +901,13 @@ paths:
                 required: [approved]
                 properties:
                   approved: {type: integer}
-                  missing: {type: string, description: "For people: which of them need another person's approval, since a program wrote them"}
+                  missing: {type: string, description: Human-readable list of drafts that require another approval because a service account wrote them}
         default: {$ref: "#/components/responses/Problem"}
   /api/v1/namespaces/{namespace}/settings:
     get:
       tags: [configuration]
       operationId: getNamespaceSettings
-      summary: Description, reviews, and how much history is kept
+      summary: Get the description, review and retention settings of a namespace
       parameters:
         - $ref: "#/components/parameters/Namespace"
         - $ref: "#/components/parameters/Consistency"
@@ -903,7 +921,7 @@ paths:
     put:
       tags: [configuration]
       operationId: setNamespaceSettings
-      summary: Change the settings; what is left out gets its default, except for reviews
+      summary: Replace the settings. Omitted fields are reset to their defaults, except the review settings
       parameters:
         - $ref: "#/components/parameters/Namespace"
       requestBody:
@@ -918,7 +936,7 @@ paths:
     get:
       tags: [configuration]
       operationId: getFormats
-      summary: What keys hold beside what their names tell, and what happens to other values
+      summary: Get the declared formats and schemas, and the validation level
       parameters:
         - $ref: "#/components/parameters/Namespace"
         - $ref: "#/components/parameters/Consistency"
@@ -932,7 +950,7 @@ paths:
     put:
       tags: [configuration]
       operationId: setFormats
-      summary: Set the formats and schemas; what is left out is gone
+      summary: Replace the declared formats and schemas
       parameters:
         - $ref: "#/components/parameters/Namespace"
       requestBody:
@@ -947,27 +965,27 @@ paths:
     get:
       tags: [configuration]
       operationId: searchKeys
-      summary: Keys of all namespaces that have some words
+      summary: Search keys in all namespaces
       description: >-
-        Each word must be in the key with its namespace, in its value, or in the comment of its newest version; the case of
-        letters doesn't matter
+        Each word must occur in the namespace and key, the value, or the comment of the latest version. The search is
+        case-insensitive
       parameters:
         - $ref: "#/components/parameters/Consistency"
         - name: q
           in: query
           required: true
-          description: The words, with spaces between them
+          description: Space-separated search terms
           schema: {type: string, minLength: 1, maxLength: 500}
         - name: after
           in: query
-          description: The `next` of the answer before
+          description: The `next` value of the previous response
           schema: {type: string}
         - name: limit
           in: query
           schema: {type: integer, minimum: 1, maximum: 1000, default: 50}
       responses:
         "200":
-          description: What was found within a second
+          description: The results found within one second
           content:
             application/json:
               schema: {$ref: "#/components/schemas/FoundKeys"}
@@ -976,15 +994,20 @@ paths:
     get:
       tags: [configuration]
       operationId: followNamespace
-      summary: The changes of a namespace, as they are committed
+      summary: Stream the committed changes of a namespace
       description: |
-        Server-sent events. Their data are JSON: of `put` a `PutEvent`, of `delete` a `Change`, of `resync` a `ResyncEvent`,
-        and of `refused`, the last one for somebody who may not read any more, a `Problem`. The id is the zxid: all that
-        happened up to it has been told. A client that comes back with `Last-Event-ID` gets the newest change of each key
-        that has changed meanwhile; or `resync`, if that is not known any more: then read everything again, and the stream
-        is complete from there on. A client that reads too slowly also gets only the newest change of each key. Without
-        `Last-Event-ID` the stream begins with what comes next; read the keys once it is open. At least every 15 seconds
-        something is sent. The namespace need not exist yet, and the stream stays open while the server has no leader.
+        Server-sent events with JSON data: `put` carries a `PutEvent`, `delete` a `Change`, and `resync` a
+        `ResyncEvent`. If the caller loses read permission, the stream ends with a `refused` event that carries a
+        `Problem`.
+
+        The event ID is a zxid, up to which all changes have been sent. A client that reconnects with `Last-Event-ID`
+        receives the latest change of each key that changed since then. If that history is no longer available, the
+        client receives `resync` and must reload all keys. A slow client also receives only the latest change of each
+        key.
+
+        Without `Last-Event-ID`, the stream starts with the next change, so read the keys after opening it. The server
+        sends a heartbeat at least every 15 seconds. The namespace does not have to exist, and the stream stays open
+        while the server has no leader.
       parameters:
         - $ref: "#/components/parameters/Namespace"
         - name: Last-Event-ID
@@ -1001,10 +1024,10 @@ paths:
     get:
       tags: [cluster]
       operationId: listOtherClusters
-      summary: Other clusters that an administrator has named by http.otherClusters
+      summary: List the clusters configured in http.otherClusters
       responses:
         "200":
-          description: Their names, each with the address of its admin UI
+          description: The name and admin UI URL of each cluster
           content:
             application/json:
               schema:
@@ -1024,23 +1047,23 @@ paths:
     get:
       tags: [cluster]
       operationId: readOtherCluster
-      summary: Read at another cluster
-      description: |
-        Passed on to another cluster: `namespaces`, and all below it but event streams, as described there; `sign-in`,
-        `sign-out` and `me`, as below `/api/v1/access`. The cookie of a sign-in counts at that cluster alone; header
-        `Latchkey-Cluster-Token` has a token of that cluster instead. Without a sign-in there, the answer is 401 with the
-        type `sign-in-there`; 502 if that cluster does not answer.
+      summary: Proxy a read to another cluster
+      description: >-
+        Proxies `namespaces` and its subpaths, except event streams, as well as `sign-in`, `sign-out` and `me` from
+        `/api/v1/access`. The sign-in cookie is valid only for that cluster; alternatively, send one of its access
+        tokens in the `Latchkey-Cluster-Token` header. Returns 401 with type `sign-in-there` if the caller is not
+        authenticated in that cluster, and 502 if that cluster does not respond.
       parameters:
         - {name: cluster, in: path, required: true, schema: {type: string}}
         - {name: operation, in: path, required: true, schema: {type: string}}
       responses:
         "200":
-          description: The answer of that cluster, whatever its status
+          description: The response of the other cluster, with its status code
         default: {$ref: "#/components/responses/Problem"}
     put:
       tags: [cluster]
       operationId: putToOtherCluster
-      summary: Change something at another cluster
+      summary: Proxy a PUT request to another cluster
       parameters:
         - {name: cluster, in: path, required: true, schema: {type: string}}
         - {name: operation, in: path, required: true, schema: {type: string}}
@@ -1049,12 +1072,12 @@ paths:
           "*/*": {}
       responses:
         "200":
-          description: The answer of that cluster, whatever its status
+          description: The response of the other cluster, with its status code
         default: {$ref: "#/components/responses/Problem"}
     post:
       tags: [cluster]
       operationId: postToOtherCluster
-      summary: Publish at another cluster, or sign in there
+      summary: Proxy a POST request to another cluster
       parameters:
         - {name: cluster, in: path, required: true, schema: {type: string}}
         - {name: operation, in: path, required: true, schema: {type: string}}
@@ -1063,27 +1086,27 @@ paths:
           application/json: {}
       responses:
         "200":
-          description: The answer of that cluster, whatever its status
+          description: The response of the other cluster, with its status code
         default: {$ref: "#/components/responses/Problem"}
     delete:
       tags: [cluster]
       operationId: deleteAtOtherCluster
-      summary: Delete something at another cluster
+      summary: Proxy a DELETE request to another cluster
       parameters:
         - {name: cluster, in: path, required: true, schema: {type: string}}
         - {name: operation, in: path, required: true, schema: {type: string}}
       responses:
         "200":
-          description: The answer of that cluster, whatever its status
+          description: The response of the other cluster, with its status code
         default: {$ref: "#/components/responses/Problem"}
   /api/v1/cluster:
     get:
       tags: [cluster]
       operationId: getCluster
-      summary: Who leads, and the state of the servers; answered also without a leader
+      summary: Get the leader and the state of each server. Available without a leader
       responses:
         "200":
-          description: As this server sees it
+          description: The cluster as seen by this server
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Cluster"}
@@ -1092,10 +1115,10 @@ paths:
     get:
       tags: [cluster]
       operationId: getPorts
-      summary: Where this server speaks ZooKeeper's protocol
+      summary: Get the client (ZooKeeper protocol) ports of this server
       responses:
         "200":
-          description: -1 for a port that there is not
+          description: The ports, with -1 for a disabled port
           content:
             application/json:
               schema:
@@ -1103,16 +1126,16 @@ paths:
                 required: [client, clientTls]
                 properties:
                   client: {type: integer}
-                  clientTls: {type: integer, description: by TLS}
+                  clientTls: {type: integer, description: The TLS client port}
         default: {$ref: "#/components/responses/Problem"}
   /api/v1/cluster/timeline:
     get:
       tags: [cluster]
       operationId: getTimeline
-      summary: What has happened, the newest first
+      summary: List cluster activity, newest first
       description: >-
-        Releases and locks that were taken away, as long as their records are kept; what happened to servers, as they have
-        noticed it themselves and told each other, since `serversSinceMs`. Only what the sender may read.
+        Includes releases and forced lock releases while their records are retained, and server events since
+        `serversSinceMs`. Only events that the caller can read are returned.
       parameters:
         - $ref: "#/components/parameters/Consistency"
         - name: limit
@@ -1129,10 +1152,10 @@ paths:
     get:
       tags: [cluster]
       operationId: getFigures
-      summary: A few figures of the last six hours, as this server has measured them since its start
+      summary: Get time series for the last six hours, measured by this server since it started
       responses:
         "200":
-          description: One number for each step, the oldest first
+          description: One data point per step, oldest first
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Figures"}
@@ -1141,12 +1164,12 @@ paths:
     get:
       tags: [cluster]
       operationId: listMembers
-      summary: Who belongs to the cluster
+      summary: List the cluster members
       parameters:
         - $ref: "#/components/parameters/Consistency"
       responses:
         "200": &members
-          description: The members as this server sees them
+          description: The members as seen by this server
           headers:
             ETag: {$ref: "#/components/headers/Version"}
           content:
@@ -1156,10 +1179,10 @@ paths:
     post:
       tags: [cluster]
       operationId: changeMembers
-      summary: Add servers, remove servers, or both in one step
-      description: |
-        Answered when the change is done: removed servers may be switched off then. A server that
-        is to get a vote must run and be up to date (409 `members-not-ready`).
+      summary: Add and remove servers atomically
+      description: >-
+        Returns when the change is complete; removed servers can then be shut down. A new voter must be running and
+        synchronized (409 `members-not-ready`).
       parameters:
         - $ref: "#/components/parameters/MembersIfMatch"
       requestBody:
@@ -1184,7 +1207,7 @@ paths:
     put:
       tags: [cluster]
       operationId: replaceMembers
-      summary: Make these the members, all of them, in one step
+      summary: Replace the member list atomically
       parameters:
         - $ref: "#/components/parameters/MembersIfMatch"
       requestBody:
@@ -1208,7 +1231,7 @@ paths:
     put:
       tags: [cluster]
       operationId: putMember
-      summary: Add a server, or change its address, kind or weight
+      summary: Add a server, or change its address, type or weight
       parameters:
         - $ref: "#/components/parameters/ServerId"
         - $ref: "#/components/parameters/MembersIfMatch"
@@ -1238,7 +1261,7 @@ paths:
     post:
       tags: [cluster]
       operationId: transferLeadership
-      summary: Hand leadership to another server; answered when it serves
+      summary: Transfer leadership and wait until the new leader is serving
       requestBody:
         required: true
         content:
@@ -1247,11 +1270,11 @@ paths:
               type: object
               additionalProperties: false
               properties:
-                serverId: {type: integer, minimum: 1, maximum: 254, description: "Without it, the server that is most up to date"}
+                serverId: {type: integer, minimum: 1, maximum: 254, description: Defaults to the most up-to-date server}
       security: [{adminKey: []}, {}]
       responses:
         "200":
-          description: Who leads now
+          description: The new leader
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Leader"}
@@ -1261,17 +1284,18 @@ paths:
     get:
       tags: [cluster]
       operationId: backup
-      summary: Everything, as of one transaction, in a file that `latchkey restore` takes
+      summary: Download a consistent backup for `latchkey restore`
       description: >-
-        Written while the answer is on its way. The file ends with a checksum of all that is before, so one that was cut off
-        is told from a whole one: `latchkey backup` looks, other clients should. One at a time; 503 while there is another.
+        The backup is streamed and ends with a checksum, so truncation can be detected. `latchkey backup` verifies the
+        checksum, and other clients should do the same. A server runs one backup at a time and returns 503 while
+        another is in progress.
       security: [{adminKey: []}, {}]
       responses:
         "200":
-          description: The file
+          description: The backup file
           headers:
             Latchkey-Zxid:
-              description: The last transaction in it
+              description: The last transaction in the backup
               schema: {type: string, pattern: "^[0-9]+$"}
           content:
             application/octet-stream: {schema: {type: string, format: binary}}
@@ -1281,7 +1305,7 @@ paths:
     get:
       tags: [cluster]
       operationId: listSessions
-      summary: Sessions of the client protocol, at most 1000
+      summary: List up to 1000 client sessions
       parameters:
         - $ref: "#/components/parameters/Consistency"
       responses:
@@ -1295,7 +1319,7 @@ paths:
     delete:
       tags: [cluster]
       operationId: endSession
-      summary: End a session; what it holds passes on at once
+      summary: Close a session and release its locks immediately
       parameters:
         - name: session
           in: path
@@ -1303,7 +1327,7 @@ paths:
           schema: {$ref: "#/components/schemas/SessionId"}
       security: [{adminKey: []}, {}]
       responses:
-        "204": {description: It has ended}
+        "204": {description: Closed}
         "401": {$ref: "#/components/responses/AdminKeyRequired"}
         default: {$ref: "#/components/responses/Problem"}
   /api/v1/memory:
@@ -1401,24 +1425,24 @@ paths:
     get:
       tags: [cluster]
       operationId: listLocks
-      summary: Locks and elections in use, with who holds them and who waits
+      summary: List locks and elections with their holders and waiters
       parameters:
         - $ref: "#/components/parameters/Consistency"
         - name: path
           in: query
-          description: Only this lock; the list is empty if nobody holds it or waits for it
+          description: Return only this lock. The list is empty if the lock has no holder and no waiters
           schema: {type: string}
         - name: order
           in: query
-          description: By name, or the longest queues first
+          description: Sort by name, or by queue length in descending order
           schema: {type: string, enum: [name, waiting], default: name}
         - name: limit
           in: query
-          description: Locks in the answer; times places at most 100000
+          description: Maximum number of locks. The product of limit and places must not exceed 100000
           schema: {type: integer, minimum: 1, maximum: 1000, default: 1000}
         - name: places
           in: query
-          description: Holders, and those who wait, of each lock in the answer
+          description: Maximum number of holders and of waiters per lock
           schema: {type: integer, minimum: 1, maximum: 1000, default: 100}
       responses:
         "200":
@@ -1443,12 +1467,13 @@ paths:
     get:
       tags: [cluster]
       operationId: streamDeadlocks
-      summary: Server-sent events when deadlocks or locks change
+      summary: Stream lock and deadlock changes
       description: >-
-        Their data are JSON. An event `deadlocks`, with a `DeadlocksEvent`, has all that there are: one comes at once, one
-        whenever something has changed. An event `locks`, with a `LocksEvent`, comes at once, and up to four times a second
-        when anybody has asked for a lock, got it or given it up; the locks are in `/api/v1/locks`. The last event for
-        somebody who may not read any more is `refused`, with a `Problem`. At least every 15 seconds something is sent.
+        Server-sent events with JSON data. A `deadlocks` event carries a `DeadlocksEvent` with all current deadlocks;
+        it is sent immediately and after each change. A `locks` event carries a `LocksEvent`; it is sent immediately
+        and up to four times per second when a lock is requested, granted or released. Read the locks from
+        `/api/v1/locks`. If the caller loses read permission, the stream ends with a `refused` event that carries a
+        `Problem`. The server sends a heartbeat at least every 15 seconds.
       responses:
         "200":
           description: The stream
@@ -1460,7 +1485,7 @@ paths:
     get:
       tags: [cluster]
       operationId: listForcedReleases
-      summary: Who has taken locks away from their holders, and why; the newest first, the last 1000 are kept
+      summary: List the last 1000 forced releases, newest first
       parameters:
         - $ref: "#/components/parameters/Consistency"
         - name: limit
@@ -1482,10 +1507,10 @@ paths:
     post:
       tags: [cluster]
       operationId: forceRelease
-      summary: Take an entry in a lock's queue away from its owner
+      summary: Force-release a lock, or remove a waiter from its queue
       description: >-
-        The holder is told that it has lost the lock, and the next one gets it at once. The holder's work goes on
-        until it learns of the loss. The same transaction records who did this, and why.
+        The holder is notified of the loss, and the next waiter acquires the lock immediately. The previous holder
+        keeps working until it receives the notification. The same transaction records the author and reason.
       parameters:
         - $ref: "#/components/parameters/RequiredAuthor"
       requestBody:
@@ -1504,7 +1529,7 @@ paths:
       security: [{adminKey: []}, {}]
       responses:
         "200":
-          description: It is done
+          description: Released
           content:
             application/json:
               schema: {$ref: "#/components/schemas/ForcedRelease"}
@@ -1514,10 +1539,10 @@ paths:
     post:
       tags: [locks]
       operationId: openLease
-      summary: Make a lease, in whose name locks are held
+      summary: Create a lease for holding locks
       description: >-
-        A lease is a session, like those of ZooKeeper's clients, and ends when it was not kept alive for ttlMs. Its id
-        is a secret: everybody who knows it can use the lease, on any server.
+        A lease is a session that expires unless it is renewed within ttlMs. Treat the lease ID as a secret, because
+        any client that has it can use the lease on any server.
       requestBody:
         required: true
         content:
@@ -1527,10 +1552,10 @@ paths:
               additionalProperties: false
               required: [ttlMs]
               properties:
-                ttlMs: {type: integer, description: "Within the servers' session timeouts, 4000 to 40000 by default"}
+                ttlMs: {type: integer, description: "Must be within the server's session timeout range, by default 4000 to 40000"}
       responses:
         "201":
-          description: Made
+          description: Created
           content:
             application/json:
               schema: {$ref: "#/components/schemas/NewLease"}
@@ -1541,8 +1566,8 @@ paths:
     get:
       tags: [locks]
       operationId: getLease
-      summary: What a lease holds and waits for
-      description: This does not keep the lease alive.
+      summary: List the locks that a lease holds or is waiting for
+      description: This request does not renew the lease.
       parameters:
         - $ref: "#/components/parameters/Lease"
         - $ref: "#/components/parameters/Consistency"
@@ -1558,12 +1583,12 @@ paths:
     delete:
       tags: [locks]
       operationId: endLease
-      summary: End a lease and give all its locks back
+      summary: Revoke a lease and release all its locks
       parameters:
         - $ref: "#/components/parameters/Lease"
       responses:
         "204":
-          description: Ended
+          description: Revoked
         "410": {$ref: "#/components/responses/LeaseGone"}
         "503": {$ref: "#/components/responses/Unavailable"}
         "504": {$ref: "#/components/responses/OutcomeUnknown"}
@@ -1572,15 +1597,15 @@ paths:
     put:
       tags: [locks]
       operationId: keepLeaseAlive
-      summary: Keep a lease alive for another ttlMs
+      summary: Renew a lease for another ttlMs
       description: >-
-        Count this time from the moment when you sent the request, and check that the answer still lists your locks:
-        an operator may have taken one away.
+        Measure the TTL from the time you sent the request. Check that the response still lists your locks, because an
+        operator may have force-released one.
       parameters:
         - $ref: "#/components/parameters/Lease"
       responses:
         "200":
-          description: The lease was alive
+          description: The lease was renewed
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Lease"}
@@ -1592,16 +1617,17 @@ paths:
     post:
       tags: [locks]
       operationId: acquireLock
-      summary: Take a lock, or wait for it
+      summary: Acquire a lock, optionally waiting for it
       description: >-
-        While it waits, the lease is kept alive. A request that is repeated with the same attempt has its effect once. The
-        entry of a client that hangs up is kept for 5 s for the same attempt to come back, here or at another server.
+        The lease is renewed while the request waits. Retrying with the same attempt is idempotent. If the client
+        disconnects, its queue entry is retained for 5 s, so a retry with the same attempt on any server keeps its
+        position.
       parameters:
         - $ref: "#/components/parameters/Lock"
       requestBody: {$ref: "#/components/requestBodies/Acquire"}
       responses:
         "200": &acquired
-          description: The lock is held
+          description: The lock was acquired
           content:
             application/json:
               schema: {$ref: "#/components/schemas/LockHold"}
@@ -1614,21 +1640,21 @@ paths:
     post:
       tags: [locks]
       operationId: releaseLock
-      summary: Give a lock back
-      description: Ends only the hold of this lease with this token. May be repeated.
+      summary: Release a lock
+      description: Releases the lock only if this lease holds it with this fencing token. Idempotent.
       parameters:
         - $ref: "#/components/parameters/Lock"
       requestBody: {$ref: "#/components/requestBodies/Release"}
       responses:
         "200": &lockReleased
-          description: The lease does not hold the lock any more
+          description: The lease no longer holds the lock
           content:
             application/json:
               schema:
                 type: object
                 required: [released]
                 properties:
-                  released: {type: boolean, description: "false: it had been given back, or lost, before"}
+                  released: {type: boolean, description: False if the lock had already been released or lost}
         "409": {$ref: "#/components/responses/WrongToken"}
         "410": {$ref: "#/components/responses/LeaseGone"}
         "503": {$ref: "#/components/responses/Unavailable"}
@@ -1638,7 +1664,7 @@ paths:
     post:
       tags: [locks]
       operationId: acquireLockByQuery
-      summary: As acquireLock, with the name in the query
+      summary: Same as acquireLock, with the name as a query parameter
       parameters:
         - $ref: "#/components/parameters/LockInQuery"
       requestBody: {$ref: "#/components/requestBodies/Acquire"}
@@ -1653,7 +1679,7 @@ paths:
     post:
       tags: [locks]
       operationId: releaseLockByQuery
-      summary: As releaseLock, with the name in the query
+      summary: Same as releaseLock, with the name as a query parameter
       parameters:
         - $ref: "#/components/parameters/LockInQuery"
       requestBody: {$ref: "#/components/requestBodies/Release"}
@@ -1668,8 +1694,9 @@ paths:
     post:
       tags: [locks]
       operationId: campaign
-      summary: Lead, or wait for it
-      description: "As acquireLock, in the queue of an election: whoever holds it leads, and the token is the epoch."
+      summary: Campaign for leadership, optionally waiting to be elected
+      description: >-
+        Works like acquireLock on the election's queue. The holder is the leader, and the fencing token is its epoch.
       parameters:
         - $ref: "#/components/parameters/Election"
       requestBody: {$ref: "#/components/requestBodies/Acquire"}
@@ -1684,8 +1711,8 @@ paths:
     post:
       tags: [locks]
       operationId: resign
-      summary: Lead no longer, or leave the queue
-      description: "As releaseLock."
+      summary: Resign leadership or leave the election
+      description: Works like releaseLock.
       parameters:
         - $ref: "#/components/parameters/Election"
       requestBody: {$ref: "#/components/requestBodies/Release"}
@@ -1700,7 +1727,7 @@ paths:
     post:
       tags: [locks]
       operationId: campaignByQuery
-      summary: As campaign, with the name in the query
+      summary: Same as campaign, with the name as a query parameter
       parameters:
         - $ref: "#/components/parameters/ElectionInQuery"
       requestBody: {$ref: "#/components/requestBodies/Acquire"}
@@ -1715,7 +1742,7 @@ paths:
     post:
       tags: [locks]
       operationId: resignByQuery
-      summary: As resign, with the name in the query
+      summary: Same as resign, with the name as a query parameter
       parameters:
         - $ref: "#/components/parameters/ElectionInQuery"
       requestBody: {$ref: "#/components/requestBodies/Release"}
@@ -1730,7 +1757,7 @@ paths:
     get:
       tags: [cluster]
       operationId: getZnode
-      summary: A znode as ZooKeeper clients see it
+      summary: Get a znode
       parameters:
         - $ref: "#/components/parameters/Consistency"
         - name: path
@@ -1746,7 +1773,7 @@ paths:
     put:
       tags: [cluster]
       operationId: writeZnode
-      summary: Make a znode, or replace its data, as a client of ZooKeeper's protocol would
+      summary: Create a znode or replace its data
       parameters:
         - &znodePath
           name: path
@@ -1755,7 +1782,7 @@ paths:
           schema: {type: string}
         - name: version
           in: query
-          description: Of the data that are replaced; without it, the znode must not exist yet
+          description: Expected data version. If omitted, the znode must not exist
           schema: {type: integer, minimum: 0}
       requestBody: {$ref: "#/components/requestBodies/Value"}
       security: [{adminKey: []}, {}]
@@ -1771,22 +1798,22 @@ paths:
         - *znodePath
         - name: version
           in: query
-          description: Of its data, so that nothing is deleted that somebody has just written
+          description: Expected data version, which prevents deleting a concurrent update
           schema: {type: integer, minimum: 0}
         - name: all
           in: query
-          description: Also what lies below it, 10000 znodes at most
+          description: Delete recursively, up to 10000 znodes
           schema: {type: string, enum: ["true", "false"]}
       security: [{adminKey: []}, {}]
       responses:
-        "204": {description: It is gone}
+        "204": {description: Discarded}
         "401": {$ref: "#/components/responses/AdminKeyRequired"}
         default: {$ref: "#/components/responses/Problem"}
   /api/v1/tree/copy:
     post:
       tags: [cluster]
       operationId: copyZnode
-      summary: Copy a znode with all that lies below it, their data and ACLs, all or none; ephemeral ones are left out
+      summary: Copy a subtree atomically, with data and ACLs. Ephemeral znodes are skipped
       requestBody:
         required: true
         content:
@@ -1797,21 +1824,21 @@ paths:
               required: [from, to]
               properties:
                 from: {type: string}
-                to: {type: string, description: "Must not exist yet, but what is above it"}
+                to: {type: string, description: "Destination path. It must not exist, but its parent must"}
       security: [{adminKey: []}, {}]
       responses:
         "200":
           description: Done
           content:
             application/json:
-              schema: {type: object, required: [copied], properties: {copied: {type: integer, description: How many znodes were made}}}
+              schema: {type: object, required: [copied], properties: {copied: {type: integer, description: Number of znodes created}}}
         "401": {$ref: "#/components/responses/AdminKeyRequired"}
         default: {$ref: "#/components/responses/Problem"}
   /api/v1/tree/watches:
     get:
       tags: [cluster]
       operationId: listWatches
-      summary: The sessions that watch a znode at this server
+      summary: List the sessions that watch a znode on this server
       parameters:
         - name: path
           in: query
@@ -1826,14 +1853,14 @@ paths:
                 required: [path, complete, sessions]
                 properties:
                   path: {type: string}
-                  complete: {type: boolean, description: "false if there are so many watches that not all were looked at"}
+                  complete: {type: boolean, description: False if there are too many watches to inspect all of them}
                   sessions: {type: array, items: {$ref: "#/components/schemas/SessionId"}}
         default: {$ref: "#/components/responses/Problem"}
   /api/v1/access/me:
     get:
       tags: [access]
       operationId: whoAmI
-      summary: Who sends the request, and whether signing in is required
+      summary: Get the caller's identity and whether authentication is required
       responses:
         "200":
           description: The identity
@@ -1845,7 +1872,7 @@ paths:
     put:
       tags: [access]
       operationId: changePassword
-      summary: Change one's own password; all that began with the old one ends, but tokens of applications
+      summary: Change the caller's password, which ends the user's existing sign-ins. Application tokens stay valid
       requestBody:
         required: true
         content:
@@ -1864,9 +1891,10 @@ paths:
     post:
       tags: [access]
       operationId: signIn
-      summary: Sign in by a browser
+      summary: Sign in from a browser
       description: >-
-        Programs need no cookie: they send a token as `Authorization: Bearer`, or a name and a password as `Basic`, with each request.
+        API clients do not need a cookie. They send an access token (`Authorization: Bearer`) or a user name and
+        password (`Basic`) with each request.
       requestBody:
         required: true
         content:
@@ -1880,7 +1908,7 @@ paths:
                 password: {type: string}
       responses:
         "200":
-          description: Signed in; the cookie says so from now on, for 12 hours at most
+          description: Signed in. The session cookie is valid for at most 12 hours
           content:
             application/json:
               schema: {type: object, required: [name], properties: {name: {type: string}}}
@@ -1903,15 +1931,15 @@ paths:
     get:
       tags: [access]
       operationId: beginProviderSignIn
-      summary: Sign in with the company's OpenID Connect provider, by a browser
+      summary: Start single sign-on with the OpenID Connect provider
       responses:
-        "302": {description: To the provider}
+        "302": {description: Redirect to the identity provider}
         default: {$ref: "#/components/responses/Problem"}
   /api/v1/access/callback:
     get:
       tags: [access]
       operationId: endProviderSignIn
-      summary: Where the provider sends people back to
+      summary: OpenID Connect redirect URI
       parameters:
         - {name: code, in: query, schema: {type: string}}
         - {name: state, in: query, schema: {type: string}}
@@ -1925,13 +1953,13 @@ paths:
         - {name: prompt, in: query, schema: {type: string}}
         - {name: hd, in: query, schema: {type: string}}
       responses:
-        "200": {description: Signed in; the page moves on}
+        "200": {description: Signed in. The page redirects to the admin UI}
         default: {$ref: "#/components/responses/Problem"}
   /api/v1/access/users:
     get:
       tags: [access]
       operationId: listUsers
-      summary: All users
+      summary: List users
       security: [{adminKey: []}, {}]
       responses:
         "200":
@@ -1945,14 +1973,14 @@ paths:
     put:
       tags: [access]
       operationId: putUser
-      summary: Make a user, or change one
+      summary: Create or update a user
       description: >-
-        What the body leaves out stays as it is. From the first user on everybody has to sign in; that user is an administrator.
-        A new password, and being disabled, end all sign-ins of the user; `tokens` in the answer are those of applications that go on.
-        Roles and passwords of people of the company's provider can't be changed here.
+        Omitted fields are unchanged. The first user is an administrator, and creating it enables authentication.
+        Changing the password or disabling the user ends all of the user's sign-ins; `tokens` in the response lists
+        the application tokens that stay valid. The roles and passwords of SSO users cannot be changed here.
       parameters:
         - {name: user, in: path, required: true, schema: {$ref: "#/components/schemas/AccessName"}}
-        - {name: withTokens, in: query, description: Whether the tokens are revoked too that the user has made for applications, schema: {type: boolean, default: false}}
+        - {name: withTokens, in: query, description: Also revoke the application tokens that the user created, schema: {type: boolean, default: false}}
       requestBody:
         required: true
         content:
@@ -1964,13 +1992,13 @@ paths:
                 password: {$ref: "#/components/schemas/Password"}
                 roles: {type: array, items: {type: string}}
                 disabled: {type: boolean, default: false}
-                sasl: {type: boolean, default: false, description: Whether ZooKeeper's clients may sign in by SASL DIGEST-MD5; with a new password only}
-                samePersonAs: {type: [string, "null"], description: "Another user who is the same person, or the user's own name if nobody else is; null leaves it to the names"}
+                sasl: {type: boolean, default: false, description: Allow ZooKeeper clients to authenticate as this user with SASL DIGEST-MD5. Requires a new password}
+                samePersonAs: {type: [string, "null"], description: "Another account of the same person, or the user's own name to link no account. If null, accounts are matched by name"}
                 version: {$ref: "#/components/schemas/SeenVersion"}
       security: [{adminKey: []}, {}]
       responses:
         "200":
-          description: As the user is now
+          description: The updated user
           content:
             application/json:
               schema: {$ref: "#/components/schemas/User"}
@@ -1979,23 +2007,23 @@ paths:
     delete:
       tags: [access]
       operationId: removeUser
-      summary: Remove a user; tokens that the user has made for applications go on
+      summary: Delete a user. Application tokens that the user created stay valid
       parameters:
         - {name: user, in: path, required: true, schema: {$ref: "#/components/schemas/AccessName"}}
-        - {name: withTokens, in: query, description: Whether the tokens are revoked too that the user has made for applications, schema: {type: boolean, default: false}}
+        - {name: withTokens, in: query, description: Also revoke the application tokens that the user created, schema: {type: boolean, default: false}}
       security: [{adminKey: []}, {}]
       responses:
-        "204": {description: Removed}
+        "204": {description: Deleted}
         "401": {$ref: "#/components/responses/AdminKeyRequired"}
         default: {$ref: "#/components/responses/Problem"}
   /api/v1/access/users/{user}/sign-out:
     post:
       tags: [access]
       operationId: signOutUser
-      summary: End all by which a person is signed in, under all names that the person has
+      summary: Sign out a user and all linked accounts everywhere
       description: >-
-        Browsers, personal tokens, and sessions of clients with their locks end at once. Who knows a password, or is let in by the
-        company's provider, can sign in again, unless `disable` is true.
+        Browser sessions, personal tokens, and client sessions with their locks end immediately. The user can sign in
+        again with a password or SSO unless `disable` is true.
       parameters:
         - {name: user, in: path, required: true, schema: {$ref: "#/components/schemas/AccessName"}}
       requestBody:
@@ -2006,12 +2034,12 @@ paths:
               type: object
               additionalProperties: false
               properties:
-                disable: {type: boolean, default: false, description: Whether the person is let in no more}
-                withTokens: {type: boolean, default: false, description: Whether the tokens are revoked too that the person has made for applications}
+                disable: {type: boolean, default: false, description: Also disable the accounts}
+                withTokens: {type: boolean, default: false, description: Also revoke the application tokens that these accounts created}
       security: [{adminKey: []}, {}]
       responses:
         "200":
-          description: The users who are this person, as they are now
+          description: The updated accounts
           content:
             application/json:
               schema: {type: object, required: [users], properties: {users: {type: array, items: {$ref: "#/components/schemas/User"}}}}
@@ -2021,9 +2049,10 @@ paths:
     get:
       tags: [access]
       operationId: listRoles
-      summary: Roles and their rules
+      summary: List roles and their rules
       description: >-
-        Administrators see all; others the built-in ones, their own, and those whose rules name only what they may read.
+        Administrators see all roles. Other users see the built-in roles, their own roles, and roles whose rules cover
+        only resources that they can read.
       responses:
         "200":
           description: The roles
@@ -2035,7 +2064,7 @@ paths:
     put:
       tags: [access]
       operationId: putRole
-      summary: Make a role, or give it other rules
+      summary: Create a role or replace its rules
       parameters:
         - {name: role, in: path, required: true, schema: {$ref: "#/components/schemas/AccessName"}}
       requestBody:
@@ -2052,7 +2081,7 @@ paths:
       security: [{adminKey: []}, {}]
       responses:
         "200":
-          description: As the role is now
+          description: The updated role
           content:
             application/json:
               schema: {$ref: "#/components/schemas/AccessRole"}
@@ -2061,29 +2090,30 @@ paths:
     delete:
       tags: [access]
       operationId: removeRole
-      summary: Remove a role that nobody has
+      summary: Delete an unassigned role
       description: >-
-        Without its rules, the role `anonymous` allows everybody nearly everything again, so only who may do everything removes them.
+        Deleting the rules of the `anonymous` role restores almost all permissions for unauthenticated clients, so it
+        requires full administrator permissions.
       parameters:
         - {name: role, in: path, required: true, schema: {$ref: "#/components/schemas/AccessName"}}
       security: [{adminKey: []}, {}]
       responses:
-        "204": {description: Removed}
+        "204": {description: Deleted}
         "401": {$ref: "#/components/responses/AdminKeyRequired"}
         default: {$ref: "#/components/responses/Problem"}
   /api/v1/access/tokens:
     get:
       tags: [access]
       operationId: listTokens
-      summary: Tokens; administrators see those of all
-      description: With parameters, those valid ones alone for which one of them is true.
+      summary: List the caller's access tokens, or all tokens for administrators
+      description: With filter parameters, returns only valid tokens that match at least one filter.
       parameters:
-        - {name: neverExpires, in: query, description: Whether it has no end, schema: {type: boolean, default: false}}
-        - {name: unusedDays, in: query, description: For how many days nobody has used it, schema: {type: integer, minimum: 1, maximum: 3650}}
-        - {name: makerGone, in: query, description: "Whether its maker was removed or disabled, or not let in by the company's provider for 90 days", schema: {type: boolean, default: false}}
+        - {name: neverExpires, in: query, description: Match tokens that never expire, schema: {type: boolean, default: false}}
+        - {name: unusedDays, in: query, description: Match tokens that have been unused for this many days, schema: {type: integer, minimum: 1, maximum: 3650}}
+        - {name: makerGone, in: query, description: "Match tokens whose creator was deleted or disabled, or has not signed in with SSO for 90 days", schema: {type: boolean, default: false}}
       responses:
         "200":
-          description: The tokens, without their texts
+          description: The tokens, without their secrets
           content:
             application/json:
               schema: {type: object, required: [tokens], properties: {tokens: {type: array, items: {$ref: "#/components/schemas/Token"}}}}
@@ -2091,11 +2121,11 @@ paths:
     post:
       tags: [access]
       operationId: makeToken
-      summary: Make a token for an application
+      summary: Create an access token
       description: >-
-        It can do no more than its maker. One that is made with the token of an application ends with it; 409 with `longestMs` if it
-        should live longer. Somebody has up to 1000 valid tokens for
-        applications; of the personal ones the oldest ends when there are more than 100.
+        A token cannot have more permissions than its creator. A token created with an application token cannot
+        outlive it; a longer lifetime returns 409 with `longestMs`. Each user can have up to 1000 valid application
+        tokens and 100 personal tokens; beyond 100, the oldest personal token is revoked.
       requestBody:
         required: true
         content:
@@ -2107,13 +2137,13 @@ paths:
               properties:
                 name: {$ref: "#/components/schemas/AccessName"}
                 roles: {type: array, items: {type: string}}
-                personal: {type: boolean, default: false, description: "Whether it signs in the user who makes it, with the present roles of this user; in place of `roles`"}
-                apollo: {type: boolean, default: false, description: "Whether `token` of the answer is a secret with which the stock clients of Apollo sign requests of the application `name`. It only reads configuration"}
-                expiresInMs: {type: integer, format: int64, minimum: 0, description: "Without it, or with 0, the token lives for the usual time (`http.tokenDays`), at most until the token of its maker ends. `expiresMs` of the answer says until when"}
-                neverExpires: {type: boolean, default: false, description: "Whether it lives until it is revoked; in place of `expiresInMs`. Refused where the servers set a longest life (`http.tokenDaysMax`)"}
+                personal: {type: boolean, default: false, description: "Create a personal token, which authenticates as its creator with the creator's current roles. Use instead of `roles`"}
+                apollo: {type: boolean, default: false, description: "Return an Apollo access key secret in `token`, with which Apollo clients sign the requests of application `name`. It can only read configuration"}
+                expiresInMs: {type: integer, format: int64, minimum: 0, description: "Lifetime of the token. If omitted or 0, the default applies (`http.tokenDays`), limited by the lifetime of the creating token. `expiresMs` in the response is the resulting expiry time"}
+                neverExpires: {type: boolean, default: false, description: Create a token that is valid until revoked. Use instead of `expiresInMs`. Rejected if `http.tokenDaysMax` is set}
       responses:
         "201":
-          description: Made; only this answer has the text of the token, in `token`
+          description: Created. The secret is returned only in this response, in `token`
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Token"}
@@ -2122,9 +2152,9 @@ paths:
     delete:
       tags: [access]
       operationId: revokeToken
-      summary: Revoke a token and all that were made with it, at once on all servers
+      summary: Revoke a token and all tokens created with it, immediately on all servers
       parameters:
-        - {name: token, in: path, required: true, description: "Its id, not its text", schema: {type: string}}
+        - {name: token, in: path, required: true, description: "The token ID, not the secret", schema: {type: string}}
       responses:
         "204": {description: Revoked}
         default: {$ref: "#/components/responses/Problem"}
@@ -2132,11 +2162,11 @@ paths:
     get:
       tags: [access]
       operationId: explainAccess
-      summary: Whether somebody may do something, and because of which rule
+      summary: Check a permission and report the deciding rule
       parameters:
-        - {name: who, in: query, description: "A user or the id of a token; without it the sender", schema: {type: string}}
+        - {name: who, in: query, description: A user name or token ID. Defaults to the caller, schema: {type: string}}
         - {name: verb, in: query, required: true, schema: {type: string, enum: [read, write, lock, administer]}}
-        - {name: target, in: query, required: true, description: "As `orders/pool.max`, `lock:orders/17`, `election:scheduler`, `path:/app` or `server`", schema: {type: string}}
+        - {name: target, in: query, required: true, description: "For example `orders/pool.max`, `lock:orders/17`, `election:scheduler`, `path:/app` or `server`", schema: {type: string}}
       responses:
         "200":
           description: The decision
@@ -2148,14 +2178,14 @@ paths:
     get:
       tags: [access]
       operationId: listAuditRecords
-      summary: Who did what; the newest first
+      summary: Query the audit log, newest first
       parameters:
-        - {name: since, in: query, description: In ms since 1970, schema: {type: integer, format: int64}}
-        - {name: until, in: query, description: In ms since 1970, schema: {type: integer, format: int64}}
+        - {name: since, in: query, description: Unix time in milliseconds, schema: {type: integer, format: int64}}
+        - {name: until, in: query, description: Unix time in milliseconds, schema: {type: integer, format: int64}}
         - {name: who, in: query, schema: {type: string}}
-        - {name: action, in: query, description: "As the records name it, like `delete`", schema: {type: string}}
-        - {name: key, in: query, description: "A namespace or a key, like `orders/pool.max`, with what lies below it, its approvals, settings and gray releases", schema: {type: string}}
-        - {name: target, in: query, description: "As the records name it, like `config:orders/pool.max`", schema: {type: string}}
+        - {name: action, in: query, description: "The action as recorded, such as `delete`", schema: {type: string}}
+        - {name: key, in: query, description: "A namespace or key such as `orders/pool.max`. Includes its child keys, approvals, settings and gray releases", schema: {type: string}}
+        - {name: target, in: query, description: "The target as recorded, such as `config:orders/pool.max`", schema: {type: string}}
         - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 10000, default: 100}}
       security: [{adminKey: []}, {}]
       responses:
@@ -2170,10 +2200,10 @@ paths:
     get:
       tags: [health]
       operationId: getLive
-      summary: Whether the process answers
+      summary: Liveness probe
       responses:
         "200":
-          description: It does
+          description: The process is alive
           content:
             application/json:
               schema:
@@ -2186,7 +2216,7 @@ paths:
     get:
       tags: [health]
       operationId: getReady
-      summary: Whether the server serves
+      summary: Readiness probe
       parameters:
         - $ref: "#/components/parameters/Verbose"
       responses:
@@ -2201,7 +2231,7 @@ paths:
     get:
       tags: [health]
       operationId: getHealth
-      summary: As /readyz
+      summary: Alias of /readyz
       parameters:
         - $ref: "#/components/parameters/Verbose"
       responses:
@@ -2212,10 +2242,10 @@ paths:
     get:
       tags: [health]
       operationId: getMetrics
-      summary: Figures of this server and of all locks, for Prometheus
+      summary: Get Prometheus metrics for this server and all locks
       responses:
         "200":
-          description: Prometheus' text format
+          description: Prometheus text format
           content:
             text/plain: {}
         default: {$ref: "#/components/responses/Problem"}
@@ -2223,10 +2253,10 @@ paths:
     get:
       tags: [health]
       operationId: listCommands
-      summary: Links to the commands of ZooKeeper's admin server
+      summary: List the ZooKeeper AdminServer commands
       responses:
         "200":
-          description: A list for browsers
+          description: An HTML list of links
           content:
             text/html: {}
         default: {$ref: "#/components/responses/Problem"}
@@ -2234,8 +2264,9 @@ paths:
     get:
       tags: [health]
       operationId: runCommand
-      summary: What ZooKeeper's admin server answers to this command
-      description: For an unknown command, or if the server does not serve, the answer has an `error`, with status 200.
+      summary: Run a ZooKeeper AdminServer command
+      description: >-
+        If the command is unknown or the server is not serving, the response has status 200 and an `error` field.
       parameters:
         - name: command
           in: path
@@ -2248,7 +2279,7 @@ paths:
           schema: {type: integer, format: int64}
       responses:
         "200":
-          description: The answer; what is in it depends on the command
+          description: The result, whose fields depend on the command
           content:
             application/json:
               schema:
@@ -2262,7 +2293,7 @@ paths:
     get:
       tags: [health]
       operationId: getOpenApi
-      summary: This document
+      summary: Get this document
       responses:
         "200":
           description: OpenAPI 3.1
@@ -2275,14 +2306,14 @@ components:
       type: http
       scheme: bearer
       description: >-
-        The key that `http.adminKeyFile` names, else `admin.key` in the server's data directory. With
-        `http.adminKeyRequired: false` a server takes these operations from everybody
+        The key in `http.adminKeyFile`, or by default in `admin.key` in the server's data directory. With
+        `http.adminKeyRequired: false`, these operations do not require the key
   parameters:
     Window:
       name: window
       in: query
       required: true
-      description: A random number, the same for as long as the window is open
+      description: A random ID that stays constant while the editor window is open
       schema: {type: string, pattern: "^[0-9a-f]{16}$"}
     Namespace:
       name: namespace
@@ -2293,50 +2324,52 @@ components:
       name: key
       in: path
       required: true
-      description: One or more levels; the slashes between them are sent as they are, or as %2F
+      description: One or more segments. Send the slashes between them literally or as %2F
       schema: {type: string}
     Lease:
       name: lease
       in: path
       required: true
-      description: As it was given by POST /api/v1/leases
+      description: The lease ID returned by POST /api/v1/leases
       schema: {type: string}
     Lock:
       name: lock
       in: path
       required: true
-      description: One or more levels; the slashes between them are sent as they are, or as %2F. At most 512 characters and 32 levels
+      description: >-
+        One or more segments. Send the slashes between them literally or as %2F. At most 512 characters and 32
+        segments
       schema: {type: string}
     Election:
       name: election
       in: path
       required: true
-      description: As the name of a lock
+      description: Same format as a lock name
       schema: {type: string}
     ElectionInQuery:
       name: election
       in: query
       required: true
-      description: As the name of a lock
+      description: Same format as a lock name
       schema: {type: string}
     KeyInQuery:
       name: key
       in: query
       required: true
-      description: One or more levels, with slashes between them
+      description: One or more segments separated by slashes
       schema: {type: string}
     LockInQuery:
       name: lock
       in: query
       required: true
-      description: One or more levels, with slashes between them. At most 512 characters and 32 levels
+      description: One or more segments separated by slashes. At most 512 characters and 32 segments
       schema: {type: string}
     At:
       name: at
       in: query
-      description: |
-        As it was then: the number of a release, a zxid, or a time like 2026-11-27T18:30:00Z. 410 if the history does not
-        reach back so far
+      description: >-
+        Read as of a release number, a zxid, or a time such as 2026-11-27T18:30:00Z. Returns 410 if that point is
+        outside the retained history
       schema: {type: string}
     Release:
       name: release
@@ -2352,24 +2385,24 @@ components:
       name: raw
       in: query
       allowEmptyValue: true
-      description: The value alone, without JSON around it; the same as with Accept text/plain
+      description: Return the raw value instead of JSON. Equivalent to Accept text/plain
       schema: {type: string}
     KnownVersions:
       name: If-None-Match
       in: header
-      description: Versions in quotes; if it is still one of them, the answer is 304
+      description: Quoted versions. The response is 304 if the current version is one of them
       schema: {type: string}
     Version:
       name: version
       in: query
-      description: Only this version, with its value
+      description: Return only this version, with its value
       schema: {type: integer, minimum: 1}
     Consistency:
       name: consistency
       in: query
-      description: |
-        `local` answers from this server, which may be a little behind; `linearizable` waits until it has all that was
-        committed anywhere before
+      description: >-
+        `local` reads from this server's replica and can be stale. `linearizable` first waits until the server has
+        applied all previously committed writes
       schema: {type: string, enum: [local, linearizable], default: local}
     Verbose:
       name: verbose
@@ -2384,38 +2417,39 @@ components:
     MembersIfMatch:
       name: If-Match
       in: header
-      description: Versions in quotes, one of which the members must have
+      description: Quoted versions, one of which must be the current membership version
       schema: {type: string}
     IfMatch:
       name: If-Match
       in: header
-      description: Versions in quotes, one of which the key must have; or `*`, it must exist
+      description: >-
+        Quoted versions, one of which must be the key's current version, or `*` to require that the key exists
       schema: {type: string}
     IfNoneMatch:
       name: If-None-Match
       in: header
-      description: "`*`: the key must not exist"
+      description: "`*` requires that the key does not exist"
       schema: {type: string, const: "*"}
     Author:
       name: Latchkey-Author
       in: header
-      description: Who changes, percent-encoded UTF-8, at most 200 characters
+      description: Author of the change, as percent-encoded UTF-8, at most 200 characters
       schema: {type: string}
     RequiredAuthor:
       name: Latchkey-Author
       in: header
       required: true
-      description: Who does it, percent-encoded UTF-8, at most 200 characters, not blank
+      description: Author of the operation, as percent-encoded UTF-8, at most 200 characters and not blank
       schema: {type: string}
     Comment:
       name: Latchkey-Comment
       in: header
-      description: Why, percent-encoded UTF-8, at most 2000 characters
+      description: Comment, as percent-encoded UTF-8, at most 2000 characters
       schema: {type: string}
     Check:
       name: Latchkey-Check
       in: header
-      description: What happens to values that are not what their keys say, if not as the namespace has it
+      description: Action for a value that does not match its declared format. Overrides the namespace setting
       schema: {type: string, enum: [warn, refuse]}
   requestBodies:
     Value:
@@ -2444,10 +2478,10 @@ components:
             required: [lease]
             properties:
               lease: {type: string}
-              attempt: {type: string, minLength: 1, maxLength: 100, description: "New for each hold, the same when a request is repeated"}
-              waitMs: {type: integer, minimum: 0, maximum: 50000, default: 0, description: "0: only if it is free"}
-              shared: {type: boolean, default: false, description: Others may hold the lock at the same time if theirs are shared too}
-              owner: {type: string, description: "Who it is, for others to see; at most 200 bytes of UTF-8"}
+              attempt: {type: string, minLength: 1, maxLength: 100, description: Idempotency key. Use a new one for each acquisition and the same one for retries}
+              waitMs: {type: integer, minimum: 0, maximum: 50000, default: 0, description: "Maximum wait in milliseconds. With 0, the lock is acquired only if it is free"}
+              shared: {type: boolean, default: false, description: "Acquire a shared (read) lock, which other shared holders can hold concurrently"}
+              owner: {type: string, description: "Description of the holder, visible to other clients. At most 200 bytes of UTF-8"}
     Release:
       required: true
       content:
@@ -2461,49 +2495,48 @@ components:
               token: {$ref: "#/components/schemas/Zxid"}
   headers:
     Version:
-      description: The version in quotes
+      description: The quoted version
       schema: {type: string}
   responses:
     Problem:
-      description: A refusal
+      description: An error
       content:
         application/problem+json:
           schema: {$ref: "#/components/schemas/Problem"}
     Unchanged:
-      description: The key still has one of the versions in If-None-Match
+      description: The key's version is one of those in If-None-Match
     LeaseGone:
-      description: >-
-        `lease-gone`: the lease has ended, and all its locks with it; or there never was one of that id
+      description: "`lease-gone`: the lease has expired, was revoked or never existed, and its locks are released"
       content:
         application/problem+json:
           schema: {$ref: "#/components/schemas/Problem"}
     Held:
       description: >-
-        `held`: others have the lock, and nothing is left of this request; `conflict`: the entry in the queue was taken away,
-        or the name can't be that of a lock
+        `held`: another client holds the lock, and this request has left the queue. `conflict`: the queue entry was
+        removed, or the name cannot be used for a lock
       content:
         application/problem+json:
           schema: {$ref: "#/components/schemas/Problem"}
     WrongToken:
-      description: >-
-        `wrong-token`: the lease holds the lock by another token, or the token is another lease's; nothing was changed
+      description: "`wrong-token`: the lease does not hold the lock with this fencing token. Nothing was changed"
       content:
         application/problem+json:
           schema: {$ref: "#/components/schemas/Problem"}
     Unavailable:
       description: >-
-        `not-serving`, `read-only` or `overloaded`: repeat it later or at another server, an acquire with the same `attempt`
+        `not-serving`, `read-only` or `overloaded`: retry later or on another server. Retry an acquire with the same
+        `attempt`
       content:
         application/problem+json:
           schema: {$ref: "#/components/schemas/Problem"}
     OutcomeUnknown:
       description: >-
-        `outcome-unknown`: it may have been done or not; repeat it, an acquire with the same `attempt`
+        `outcome-unknown`: the operation may have been applied. Retry it; retry an acquire with the same `attempt`
       content:
         application/problem+json:
           schema: {$ref: "#/components/schemas/Problem"}
     AdminKeyRequired:
-      description: The administrator's key is missing or wrong
+      description: The admin key is missing or incorrect
       headers:
         WWW-Authenticate:
           schema: {type: string}
@@ -2511,15 +2544,15 @@ components:
         application/problem+json:
           schema: {$ref: "#/components/schemas/Problem"}
   schemas:
-    AccessName: {type: string, maxLength: 100, description: "Letters, digits and . _ @ + -, the first a letter or digit"}
+    AccessName: {type: string, maxLength: 100, description: "Letters, digits and . _ @ + -, starting with a letter or digit"}
     Password: {type: string, minLength: 8, maxLength: 1000}
-    Rule: {type: string, description: "A verb and a target, as `read orders/`, `lock orders/`, `lock election:scheduler`, `write path:/app`"}
+    Rule: {type: string, description: "An action and a target, such as `read orders/`, `lock orders/`, `lock election:scheduler` or `write path:/app`"}
     Identity:
       type: object
       required: [signInRequired, provider, signedIn, name, kind, roles]
       properties:
-        signInRequired: {type: boolean, description: Whether there are users}
-        provider: {type: boolean, description: Whether people can sign in with the company's provider}
+        signInRequired: {type: boolean, description: True if at least one user exists}
+        provider: {type: boolean, description: True if single sign-on is configured}
         signedIn: {type: boolean}
         name: {type: [string, "null"]}
         kind: {type: string, enum: [ANYBODY, NOBODY, USER, TOKEN, ADMIN_KEY]}
@@ -2534,13 +2567,14 @@ components:
         hasPassword: {type: boolean}
         sasl: {type: boolean}
         version: {$ref: "#/components/schemas/SeenVersion"}
-        provider: {type: [string, "null"], description: The company's provider that lets this person in; null for users who were made here}
+        provider: {type: [string, "null"], description: "The identity provider of an SSO user, or null for a local user"}
         tokens:
           type: array
-          description: Valid tokens that the user has made for applications; they go on when the user is disabled or removed
+          description: >-
+            Valid application tokens that the user created. They stay valid if the user is disabled or deleted
           items: {type: object, required: [id, name], properties: {id: {type: string}, name: {type: string}}}
-        samePersonAs: {type: [string, "null"], description: What an administrator has said}
-        samePerson: {type: array, items: {type: string}, description: All other users who are the same person}
+        samePersonAs: {type: [string, "null"], description: The linked account set by an administrator}
+        samePerson: {type: array, items: {type: string}, description: All other accounts of the same person}
     AccessRole:
       type: object
       required: [name, builtIn, rules]
@@ -2555,18 +2589,18 @@ components:
       properties:
         id: {type: string}
         name: {type: string}
-        user: {type: [string, "null"], description: Whom it signs in; null for an application}
+        user: {type: [string, "null"], description: "The user that a personal token authenticates as, or null for an application token"}
         roles: {type: array, items: {type: string}}
         madeBy: {type: string}
-        endsWith: {type: [string, "null"], description: Id of the token that it was made with and ends with}
+        endsWith: {type: [string, "null"], description: ID of the token that created this token and limits its lifetime}
         madeMs: {type: integer, format: int64}
-        expiresMs: {type: [integer, "null"], format: int64, description: "Of people of the company's provider, the end of their own tokens moves with each sign-in there"}
-        expired: {type: boolean, description: Whether it lets nobody in any more; 30 days later it leaves the list}
-        lastUsedMs: {type: [integer, "null"], format: int64, description: "Only in lists: the day (UTC) on which it was used last, as its beginning"}
-        unusedDays: {type: integer, description: "Only in lists: for how many days nobody has used it, as far as the servers know"}
-        makerGone: {type: boolean, description: "Only in lists: whether its maker is gone"}
-        limited: {type: boolean, description: "Only in the answer that makes it: whether it can't live longer because the token that has made it ends then"}
-        token: {type: string, description: Only in the answer that makes it}
+        expiresMs: {type: [integer, "null"], format: int64, description: "Expiry time. For personal tokens of SSO users, each SSO sign-in extends it"}
+        expired: {type: boolean, description: True if the token has expired. Expired tokens are removed from the list after 30 days}
+        lastUsedMs: {type: [integer, "null"], format: int64, description: Start of the day (UTC) on which the token was last used. Only in lists}
+        unusedDays: {type: integer, description: Number of days since the last recorded use. Only in lists}
+        makerGone: {type: boolean, description: "True if the creator was deleted, disabled or is inactive. Only in lists"}
+        limited: {type: boolean, description: True if the creating token limited the lifetime. Only in the creation response}
+        token: {type: string, description: The secret. Only in the creation response}
     Decision:
       type: object
       required: [who, verb, target, allowed, some, because]
@@ -2574,8 +2608,8 @@ components:
         who: {type: string}
         verb: {type: string}
         target: {type: string}
-        allowed: {type: boolean, description: For the target and all below it}
-        some: {type: boolean, description: For something at or below the target}
+        allowed: {type: boolean, description: Allowed for the target and everything under it}
+        some: {type: boolean, description: Allowed for at least one resource at or under the target}
         because: {type: string}
     AuditRecord:
       type: object
@@ -2588,59 +2622,59 @@ components:
         action: {type: string}
         target: {type: string}
         result: {type: string}
-        detail: {type: string, description: "What exactly has changed, without secrets, as roles viewer -> admin"}
+        detail: {type: string, description: "Details of the change, without secrets, such as roles viewer -> admin"}
         zxid: {$ref: "#/components/schemas/Zxid"}
-        number: {type: integer, format: int64, description: "Its place in the trail: numbers have no gap"}
-        kind: {type: string, description: "Records of one kind push each other out: administration, namespaces, changes, sign-ins, reads"}
-        keys: {type: array, items: {type: string}, description: "Of a large release: the keys, while target is their namespace with a slash"}
-        way: {type: string, description: "The way in, more exactly than door: UI, HTTP API, client port, Nacos, Apollo, Spring"}
-        says: {type: string, description: "What the client said of itself, like its User-Agent. Nobody has proved it"}
+        number: {type: integer, format: int64, description: "Sequence number in the audit log, without gaps"}
+        kind: {type: string, description: "Retention category: administration, namespaces, changes, sign-ins or reads. A record evicts only records of the same category"}
+        keys: {type: array, items: {type: string}, description: The keys of a large release. The target is then the namespace followed by a slash}
+        way: {type: string, description: "The access method, more specific than door: UI, HTTP API, client port, Nacos, Apollo or Spring"}
+        says: {type: string, description: "Unverified information reported by the client, such as its User-Agent"}
     Problem:
       type: object
       required: [type, title, status, detail]
       properties:
-        type: {type: string, description: A name for programs}
+        type: {type: string, description: Machine-readable error type}
         title: {type: string}
         status: {type: integer}
-        detail: {type: string, description: What is wrong and what to do}
-        version: {type: integer, description: "With 412: the version of the key now, 0 if there is none"}
-        keyFile: {type: string, description: "With 401: where the key is, on the server's machine, if the server has made it"}
-        holder: {$ref: "#/components/schemas/LockPlace", description: "With held: the first of those who hold the lock"}
-        waiting: {type: integer, description: "With held: how many wait"}
+        detail: {type: string, description: The cause of the error and how to fix it}
+        version: {type: integer, description: "With 412: the key's current version, or 0 if it does not exist"}
+        keyFile: {type: string, description: "With 401: the path of the generated admin key file on the server"}
+        holder: {$ref: "#/components/schemas/LockPlace", description: "With held: the first lock holder"}
+        waiting: {type: integer, description: "With held: the number of waiters"}
         keys:
           type: array
-          description: "With changed-since: the keys that others have changed, and their versions now, 0 if deleted"
+          description: "With changed-since: the concurrently modified keys and their current versions, or 0 if deleted"
           items: {type: object, required: [key, version], properties: {key: {type: string}, version: {type: integer}}}
-        findings: {$ref: "#/components/schemas/Findings", description: "With malformed: each value that was refused"}
-        longestMs: {type: integer, format: int64, description: "When a token should live too long: how long it can"}
+        findings: {$ref: "#/components/schemas/Findings", description: "With malformed: the rejected values"}
+        longestMs: {type: integer, format: int64, description: "The maximum lifetime, if the requested token lifetime is too long"}
     Ready:
       type: object
       required: [ready]
       properties:
         ready: {type: boolean}
-        readOnly: {type: boolean, description: The disk is nearly full and the server takes no writes of its clients}
+        readOnly: {type: boolean, description: "The disk is nearly full, and the server rejects writes from its clients"}
         diskFreeBytes: {type: integer, format: int64}
-        diskHangs: {type: boolean, description: A write to the journal does not end}
+        diskHangs: {type: boolean, description: A journal write has stalled}
         serverId: {type: integer}
         role: {$ref: "#/components/schemas/Role"}
         phase: {type: string}
         leader: {type: integer}
-        lastDivergence: {type: [string, "null"], description: "Where the tree differed from the leader's, if the node had to start anew"}
-        attention: {type: array, items: {type: string}, description: "What a person should look at, a sentence each, for as long as it lasts; empty if all is well"}
+        lastDivergence: {type: [string, "null"], description: "Where the data tree diverged from the leader's, if that caused a restart"}
+        attention: {type: array, items: {type: string}, description: "Active warnings, one sentence each. Empty if the server is healthy"}
     Zxid:
       type: string
-      description: A 64-bit number, in decimal
+      description: A 64-bit number in decimal
     SessionId:
       type: string
-      description: "0x and hexadecimal digits"
+      description: 0x followed by hexadecimal digits
     Moment:
       type: integer
       format: int64
-      description: ms since 1970, by the leader's clock
+      description: Unix time in milliseconds, from the leader's clock
     Encoding:
       type: string
       enum: [utf-8, base64]
-      description: How the bytes beside it are written
+      description: Encoding of the accompanying value
     Role:
       type: string
       enum: [LOOKING, FOLLOWING, LEADING, UNKNOWN]
@@ -2651,11 +2685,11 @@ components:
         name: {type: string}
         description: {type: string}
         color: {$ref: "#/components/schemas/Color"}
-        review: {type: boolean, description: Whether values change by approved drafts only}
+        review: {type: boolean, description: True if changes require an approved draft}
     Color:
       type: string
       enum: ["", red, orange, yellow, green, blue, purple]
-      description: By which people know a namespace; empty for none
+      description: Display color of the namespace, or empty for none
     Namespaces:
       type: object
       required: [namespaces]
@@ -2677,11 +2711,11 @@ components:
               version: {type: integer}
               bytes: {type: integer}
               timeMs: {$ref: "#/components/schemas/Moment"}
-              author: {type: string, description: Of the newest version}
+              author: {type: string, description: Author of the latest version}
               comment: {type: string}
         next:
           type: string
-          description: The `after` of the next page; missing on the last
+          description: The `after` value for the next page. Absent on the last page
     DeletedKeys:
       type: object
       required: [keys]
@@ -2691,27 +2725,29 @@ components:
           items: {$ref: "#/components/schemas/Change"}
     Audience:
       type: object
-      description: Those for whom all of this is true
+      description: Gray release rules. An instance must match all of them
       properties:
         labels:
           type: object
           additionalProperties: {type: string}
         addresses:
           type: array
-          items: {type: string, description: "An address, or a network like 10.1.0.0/16"}
-        percent: {type: integer, minimum: 1, maximum: 100, default: 100, description: "Of the instances; a greater number adds some to those that have it"}
+          items: {type: string, description: "An IP address, or a CIDR block such as 10.1.0.0/16"}
+        percent: {type: integer, minimum: 1, maximum: 100, default: 100, description: Percentage of instances. Raising it keeps the instances that are already selected}
     FirstAudience:
       type: object
-      description: Who gets a draft first when it is published, those for whom all of this is true; without it, everybody at once
+      description: >-
+        Gray release rules to apply when the draft is published. An instance must match all of them. If absent, the
+        draft is published to all instances
       properties:
         labels:
           type: object
           additionalProperties: {type: string}
         addresses:
           type: array
-          items: {type: string, description: "An address, or a network like 10.1.0.0/16"}
+          items: {type: string, description: "An IP address, or a CIDR block such as 10.1.0.0/16"}
         percent: {type: integer, minimum: 1, maximum: 100, default: 100}
-        priority: {type: integer, minimum: 0, maximum: 1000, default: 0, description: "Of two with the same key, the greater counts"}
+        priority: {type: integer, minimum: 0, maximum: 1000, default: 0, description: "If two gray releases contain the same key, the higher priority takes precedence"}
     GrayPreview:
       allOf:
         - $ref: "#/components/schemas/Audience"
@@ -2735,7 +2771,7 @@ components:
             author: {type: string}
             comment: {type: string}
             timeMs: {$ref: "#/components/schemas/Moment"}
-            approved: {type: boolean, description: "Whether it came from approved drafts, so that it can be promoted where drafts are reviewed"}
+            approved: {type: boolean, description: "True if created from approved drafts, which allows promotion in a namespace that requires review"}
             keys:
               type: array
               items:
@@ -2768,7 +2804,7 @@ components:
                 required: [key, before, after]
                 properties:
                   key: {type: string}
-                  outdated: {type: boolean, description: Whether others have published something else since it began}
+                  outdated: {type: boolean, description: True if the key was published after the gray release started}
                   before: {$ref: "#/components/schemas/PublishedValue"}
                   after: {$ref: "#/components/schemas/ProposedValue"}
     Delivery:
@@ -2776,14 +2812,14 @@ components:
       required: [namespace, revision, zxid, keys, applied, pending, refused, offline, restart, overridden, gray, latencyMicros, clients]
       properties:
         namespace: {type: string}
-        revision: {type: string, description: "Another one after each change of what clients have"}
+        revision: {type: string, description: Changes whenever the delivery status changes}
         zxid: {$ref: "#/components/schemas/Zxid"}
         author: {type: string}
         comment: {type: string}
         timeMs: {$ref: "#/components/schemas/Moment"}
         keys:
           type: array
-          description: "What the change has changed, as far as no later change did"
+          description: The keys of the change that have not been overwritten since
           items:
             type: object
             required: [key, version, kind]
@@ -2791,17 +2827,17 @@ components:
               key: {type: string}
               version: {type: integer}
               kind: {type: string, enum: [PUT, DELETE, ROLLBACK]}
-        applied: {type: integer, description: Clients that have it}
-        pending: {type: integer, description: Clients that are connected and have not said yet that they have it}
-        refused: {type: integer, description: Clients that can't use it}
-        offline: {type: integer, description: "Clients that were lost in the last ten minutes, and have no successor of the same name"}
-        restart: {type: integer, description: Clients that take it when they are started again}
-        overridden: {type: integer, description: "Clients in which another source wins, like the command line"}
+        applied: {type: integer, description: Instances that have applied the change}
+        pending: {type: integer, description: Connected instances that have not acknowledged the change yet}
+        refused: {type: integer, description: Instances that rejected the value}
+        offline: {type: integer, description: Instances that disconnected in the last ten minutes and were not replaced by one with the same name}
+        restart: {type: integer, description: Instances that apply the value after a restart}
+        overridden: {type: integer, description: "Instances in which another property source, such as the command line, takes precedence"}
         unconfirmed: {type: integer, description: "Clients that have bound the value but may still use something built from the previous one. Absent on older servers"}
-        gray: {type: integer, description: Clients that have another value by a gray release}
+        gray: {type: integer, description: Instances that have a different value from a gray release}
         latencyMicros:
           type: object
-          description: From the commit to the receipt of a client; 0 if none is known
+          description: Time from the commit to an instance's acknowledgment, or 0 if unknown
           required: [p50, p99, max]
           properties:
             p50: {type: integer, format: int64}
@@ -2840,20 +2876,20 @@ components:
         application: {type: string}
         instance: {type: string}
         address: {type: string}
-        server: {type: integer, description: "Id of the server at which it is, or was"}
+        server: {type: integer, description: ID of the server to which the instance is or was connected}
         labels:
           type: object
           additionalProperties: {type: string}
-        prefix: {type: string, description: "What the keys begin with that it follows; empty for all"}
-        state: {type: string, enum: [applied, pending, refused, offline, restart, overridden, gray, unconfirmed], description: "Later releases may have more"}
-        sinceMs: {$ref: "#/components/schemas/Moment", description: "Since when that is so, to a second"}
+        prefix: {type: string, description: "The subscribed key prefix, or empty for all keys"}
+        state: {type: string, enum: [applied, pending, refused, offline, restart, overridden, gray, unconfirmed], description: Later versions of Latchkey may add values}
+        sinceMs: {$ref: "#/components/schemas/Moment", description: "Time of the last state change, with a resolution of one second"}
         zxid: {$ref: "#/components/schemas/Zxid"}
         refused:
           type: array
           items: {$ref: "#/components/schemas/NotInUse"}
         others:
           type: array
-          description: "Keys that the request is not about and that the application does not use as they are published either"
+          description: Keys outside this request whose published value the instance does not use
           items: {$ref: "#/components/schemas/NotInUse"}
         unconfirmed:
           type: array
@@ -2865,11 +2901,12 @@ components:
           items: {$ref: "#/components/schemas/NotInUse"}
         gray:
           type: array
-          description: "The gray releases that are for it"
+          description: The gray releases that match this instance
           items: {type: integer}
         grayValues:
           type: array
-          description: "Of the keys in question those of which it has another value, each with the gray release that counts"
+          description: >-
+            Requested keys that have a gray value on this instance, each with the gray release that takes precedence
           items:
             type: object
             required: [key, release]
@@ -2887,7 +2924,7 @@ components:
         timeMs: {$ref: "#/components/schemas/Moment"}
         zxid: {$ref: "#/components/schemas/Zxid"}
         restores: {type: integer, description: The version that a rollback restored}
-        traceparent: {type: string, description: "The trace of the request that made it, if that had such a header"}
+        traceparent: {type: string, description: "The traceparent header of the request that created this version, if any"}
     Change:
       allOf:
         - $ref: "#/components/schemas/Revision"
@@ -2902,13 +2939,13 @@ components:
         - type: object
           required: [changed]
           properties:
-            changed: {type: boolean, description: "False if the key had this value already, so that there is no new version"}
+            changed: {type: boolean, description: "False if the value was unchanged, so no version was created"}
             warnings: {$ref: "#/components/schemas/Findings"}
     PutEvent:
       allOf:
         - $ref: "#/components/schemas/Change"
         - type: object
-          description: The data of an event `put` of a namespace
+          description: The data of a `put` event
           required: [value, encoding]
           properties:
             value: {type: string}
@@ -2934,23 +2971,23 @@ components:
       type: object
       required: [zxid, entries]
       properties:
-        zxid: {$ref: "#/components/schemas/Zxid", description: Of the last transaction that the answer takes into account}
+        zxid: {$ref: "#/components/schemas/Zxid", description: The last transaction reflected in the response}
         entries:
           type: array
           items: {$ref: "#/components/schemas/Entry"}
-        next: {type: string, description: The `after` of the next page; missing on the last}
-        unknown: {type: array, items: {type: string}, description: Keys of which nobody can say any more what they were}
+        next: {type: string, description: The `after` value for the next page. Absent on the last page}
+        unknown: {type: array, items: {type: string}, description: Keys whose past value is no longer retained}
     WantedChange:
       type: object
       additionalProperties: false
       required: [key]
-      description: With one of `value`, `valueBase64` and `delete`
+      description: Must have exactly one of `value`, `valueBase64` and `delete`
       properties:
         key: {type: string}
         value: {type: string}
         valueBase64: {type: string, format: byte}
         delete: {type: boolean}
-        ifVersion: {type: integer, minimum: 0, description: "Only if the key has this version now; 0: only if it does not exist"}
+        ifVersion: {type: integer, minimum: 0, description: "Required current version of the key, or 0 to require that it does not exist"}
     FoundKeys:
       type: object
       required: [found]
@@ -2963,9 +3000,9 @@ components:
               - type: object
                 required: [line, text]
                 properties:
-                  line: {type: integer, description: "The first line of the value that has one of the words, from 1; 0 if none has"}
-                  text: {type: string, description: "That line, else the first, or a part of it"}
-        next: {type: string, description: The `after` that goes on; missing if all keys have been looked at}
+                  line: {type: integer, description: "Number of the first line that contains a search term, starting at 1, or 0 if no line does"}
+                  text: {type: string, description: "The matching line, or otherwise the first line. May be truncated"}
+        next: {type: string, description: The `after` value for continuing the search. Absent if all keys have been searched}
     NamespaceSettings:
       type: object
       additionalProperties: false
@@ -2973,32 +3010,32 @@ components:
         version: {$ref: "#/components/schemas/SeenVersion"}
         description: {type: string, maxLength: 2000}
         color: {$ref: "#/components/schemas/Color"}
-        review: {type: boolean, description: "Whether values change by approved drafts only; left out: as it is. It ends when a second person asks for it, or by override"}
-        reviewOverlays: {type: boolean, description: "Whether that is so too for namespaces like NS-prod, NS+db and application, which applications of Spring and Apollo read besides; left out: as it is, and true when reviews begin"}
-        reviewedBecauseOf: {type: string, description: "The namespace whose reviews count here too, as applications read both; absent if there is none. Ignored in a request"}
-        reviewEndAskedBy: {type: string, description: "Who has asked to have less reviewed, until another person does; ignored in a request"}
-        reviewEndAsked: {type: boolean, description: "Whether that is to need no reviews at all, and not only none of other namespaces; ignored in a request"}
-        override: {type: boolean, description: "In a request: to have less reviewed without a second person; needs a comment"}
-        comment: {type: string, description: "In a request: why"}
-        releases: {type: integer, minimum: 0, maximum: 10000, description: "How many releases are kept; 0: 1000"}
-        releaseDays: {type: integer, minimum: 0, maximum: 36500, description: "After how many days a release goes; 0: never"}
-        revisions: {type: integer, minimum: 0, maximum: 10000, description: "How many versions of each key are kept; 0: 100"}
-        revisionDays: {type: integer, minimum: 0, maximum: 36500, description: "For how many days a version is kept after the next one came; 0: for ever"}
-        nodes: {type: integer, minimum: 0, description: "How many keys and folders there may be; 0: any number"}
-        bytes: {type: integer, minimum: 0, description: "How many bytes all values may have together; 0: half of what the servers can hold, history included"}
-        auditReads: {type: boolean, description: "Whether the audit trail tells who reads values; if it is left out, it stays as it is"}
+        review: {type: boolean, description: "Require an approved draft for every change. Unchanged if omitted. Disabling it requires a request from a second user, or override"}
+        reviewOverlays: {type: boolean, description: "Also require review in namespaces that Spring and Apollo clients read in addition, such as NS-prod, NS+db and application. Unchanged if omitted; defaults to true when review is enabled"}
+        reviewedBecauseOf: {type: string, description: "The namespace whose review requirement also applies here, because applications read both. Absent if there is none. Ignored in requests"}
+        reviewEndAskedBy: {type: string, description: The user whose request to relax review awaits confirmation by a second user. Ignored in requests}
+        reviewEndAsked: {type: boolean, description: "True if the pending request disables review entirely, not only for related namespaces. Ignored in requests"}
+        override: {type: boolean, description: "In a request: relax review without a second user. Requires a comment"}
+        comment: {type: string, description: "In a request: the reason for the change"}
+        releases: {type: integer, minimum: 0, maximum: 10000, description: Number of releases to retain. 0 means 1000}
+        releaseDays: {type: integer, minimum: 0, maximum: 36500, description: Number of days to retain a release. 0 means unlimited}
+        revisions: {type: integer, minimum: 0, maximum: 10000, description: Number of versions to retain per key. 0 means 100}
+        revisionDays: {type: integer, minimum: 0, maximum: 36500, description: Number of days to retain a version after it is superseded. 0 means unlimited}
+        nodes: {type: integer, minimum: 0, description: Maximum number of keys and folders. 0 means unlimited}
+        bytes: {type: integer, minimum: 0, description: "Maximum total size of the values in bytes. 0 means half of the cluster's data limit, including history"}
+        auditReads: {type: boolean, description: Record reads in the audit log. Unchanged if omitted}
     Findings:
       type: array
-      description: Values that are not what their keys say; missing if there are none
+      description: Values that do not match their declared format. Absent if there are none
       items:
         type: object
         required: [key, format, line, column, path, message]
         properties:
           key: {type: string}
           format: {type: string}
-          line: {type: integer, description: "From 1; 0 if a schema has found it"}
+          line: {type: integer, description: "Line number starting at 1, or 0 for a schema violation"}
           column: {type: integer}
-          path: {type: string, description: "Where in the document, if a schema has found it"}
+          path: {type: string, description: Location of a schema violation in the document}
           message: {type: string}
     Formats:
       type: object
@@ -3010,34 +3047,34 @@ components:
           enum: [warn, refuse, everywhere]
           default: warn
           description: >-
-            What happens to a value that is not what its key says: it is published with a warning, or refused; with
-            `everywhere` it is refused to clients of ZooKeeper's protocol too
+            Action for a value that does not match its declared format: publish it with a warning, or reject it.
+            `everywhere` also rejects writes over the ZooKeeper protocol
         keys:
           type: object
-          description: "By key; one that ends with * stands for all that begin so, and the longest counts"
+          description: Declarations by key. A trailing * matches a prefix, and the longest match takes precedence
           additionalProperties:
             type: object
             additionalProperties: false
             properties:
               format: {type: string, enum: [properties, yaml, json, toml, xml, text, any]}
-              schema: {type: object, description: "A JSON Schema, whose references stay within it"}
+              schema: {type: object, description: A JSON Schema without external references}
     Draft:
       type: object
       required: [namespace, key, version, kind, author, comment, timeMs, base, live, outdated, approvedBy]
       properties:
         namespace: {type: string}
         key: {type: string}
-        version: {type: integer, description: Of the draft}
+        version: {type: integer, description: The draft version}
         kind: {type: string, enum: [PUT, DELETE]}
         author: {type: string}
         comment: {type: string}
         timeMs: {$ref: "#/components/schemas/Moment"}
-        base: {type: integer, description: The version of the key that it was made from; 0 for none}
-        live: {type: integer, description: The version of the key now; 0 for none}
-        outdated: {type: boolean, description: "Whether these differ: then it can't be published"}
-        byProgram: {type: boolean, description: "Whether it was saved with a token, a certificate alone or the administrator's key; then two people have to approve it"}
-        approvalsMissing: {type: integer, description: How many more people have to approve it; 0 where drafts are not reviewed}
-        approvedBy: {type: [string, "null"], description: "The names of all who had to, once they have"}
+        base: {type: integer, description: "The version that the draft is based on, or 0 for a new key"}
+        live: {type: integer, description: "The key's current version, or 0 if it does not exist"}
+        outdated: {type: boolean, description: "True if base and live differ, in which case the draft cannot be published"}
+        byProgram: {type: boolean, description: "True if saved with an application token, a client certificate alone or the admin key. Such a draft requires two approvals"}
+        approvalsMissing: {type: integer, description: "Number of approvals still required, or 0 if the namespace does not require review"}
+        approvedBy: {type: [string, "null"], description: "The approvers, once the draft is fully approved"}
         first: {$ref: "#/components/schemas/FirstAudience"}
         warnings: {$ref: "#/components/schemas/Findings"}
     Drafts:
@@ -3051,22 +3088,24 @@ components:
       type: object
       required: [value]
       properties:
-        value: {type: [string, "null"], description: Null if there is no such key}
+        value: {type: [string, "null"], description: Null if the key does not exist}
         encoding: {$ref: "#/components/schemas/Encoding"}
     PublishedValue:
       type: object
       required: [value]
       properties:
-        value: {type: [string, "null"], description: Null if there is no such key}
+        value: {type: [string, "null"], description: Null if the key does not exist}
         encoding: {$ref: "#/components/schemas/Encoding"}
-        version: {type: integer, description: 0 if there is no such key}
+        version: {type: integer, description: 0 if the key does not exist}
         author: {type: string}
         comment: {type: string}
         timeMs: {$ref: "#/components/schemas/Moment"}
     SeenVersion:
       type: integer
       minimum: 0
-      description: "How often it was changed; 0 if it never was. A change that sends it back is refused if somebody else was faster"
+      description: >-
+        Number of times the resource was changed. A write that includes this version is rejected after a concurrent
+        update
     SeenDraft:
       type: object
       additionalProperties: false
@@ -3087,8 +3126,8 @@ components:
       properties:
         namespace: {type: string}
         changed: {type: integer, const: 0}
-        reviewNeeded: {type: boolean, description: "Of a dry run: it would be refused, since the namespace takes approved drafts only"}
-        gray: {type: integer, description: "The gray release that has begun, if the drafts said who gets them first"}
+        reviewNeeded: {type: boolean, description: "In a dry run: the release would be rejected because the namespace requires review"}
+        gray: {type: integer, description: "The gray release that was started, if the drafts had gray release rules"}
         warnings: {$ref: "#/components/schemas/Findings"}
     ReleaseHead:
       type: object
@@ -3101,10 +3140,10 @@ components:
         comment: {type: string}
         timeMs: {$ref: "#/components/schemas/Moment"}
         zxid: {$ref: "#/components/schemas/Zxid"}
-        restores: {type: integer, description: The release that a rollback undid or went back to}
-        draftedBy: {type: array, items: {type: string}, description: "Who has written the drafts that it has published, as proved by sign-ins; absent without drafts"}
-        approvedBy: {type: array, items: {type: string}, description: "Who has approved them; absent if nobody has"}
-        changed: {type: integer, description: How many keys the sender may read of those that were changed}
+        restores: {type: integer, description: The release that a rollback undid or restored}
+        draftedBy: {type: array, items: {type: string}, description: The authenticated authors of the published drafts. Absent if the release had no drafts}
+        approvedBy: {type: array, items: {type: string}, description: The approvers of the drafts. Absent if there were none}
+        changed: {type: integer, description: Number of changed keys that the caller can read}
     ReleasedKey:
       type: object
       required: [key, version, kind]
@@ -3120,7 +3159,7 @@ components:
           properties:
             changes:
               type: array
-              description: The first 20 of them
+              description: The first 20 changes
               items: {$ref: "#/components/schemas/ReleasedKey"}
             more: {type: boolean, description: "With `split`: repeat the request to publish the remaining keys"}
             warnings: {$ref: "#/components/schemas/Findings"}
@@ -3128,9 +3167,9 @@ components:
       type: object
       required: [version, kept, value]
       properties:
-        version: {type: integer, description: 0 if there was none}
-        kept: {type: boolean, description: False if the history has lost the value}
-        value: {type: [string, "null"], description: Null if there was no such key}
+        version: {type: integer, description: 0 if the key did not exist}
+        kept: {type: boolean, description: False if the value is no longer retained}
+        value: {type: [string, "null"], description: Null if the key did not exist}
         encoding: {$ref: "#/components/schemas/Encoding"}
     ReleaseWithValues:
       allOf:
@@ -3155,7 +3194,7 @@ components:
         releases:
           type: array
           items: {$ref: "#/components/schemas/Release"}
-        next: {type: integer, description: The `before` of the next page; missing on the last}
+        next: {type: integer, description: The `before` value for the next page. Absent on the last page}
     History:
       type: object
       required: [namespace, key, revisions]
@@ -3172,27 +3211,27 @@ components:
         serving: {type: boolean}
         serverId: {type: integer}
         role: {$ref: "#/components/schemas/Role"}
-        leader: {type: integer, description: -1 if there is none}
+        leader: {type: integer, description: "Server ID of the leader, or -1 if there is none"}
         epoch: {type: integer, format: int64}
         lastZxid: {$ref: "#/components/schemas/Zxid"}
         committedZxid: {$ref: "#/components/schemas/Zxid"}
         lastSnapshotZxid: {$ref: "#/components/schemas/Zxid"}
         journalBytes: {type: integer, format: int64}
-        diskFreeBytes: {type: integer, format: int64, description: Room on the disk with the least}
-        readOnly: {type: boolean, description: The disk is nearly full and the server takes no writes of its clients}
-        diskHangs: {type: boolean, description: "A write to the journal does not end, so this server acknowledges no changes"}
-        pending: {type: integer, description: Writes under way}
+        diskFreeBytes: {type: integer, format: int64, description: Free space on the fullest disk}
+        readOnly: {type: boolean, description: "The disk is nearly full, and the server rejects writes from its clients"}
+        diskHangs: {type: boolean, description: "A journal write has stalled, so this server is not acknowledging writes"}
+        pending: {type: integer, description: Writes in flight}
         featureLevel: {type: integer, description: The lowest feature level of all members}
         supportedFeatureLevel: {type: integer, description: The feature level that this server supports}
-        membersVersion: {type: integer, description: "Of the list of members, for If-Match"}
+        membersVersion: {type: integer, description: "Version of the member list, for If-Match"}
         room:
           type: object
-          description: How much more the server's heap can take
+          description: Memory usage and limits of this server
           properties:
             heapBytes: {type: integer, format: int64}
-            dataBytes: {type: integer, format: int64, description: "What the znodes take in memory, about"}
-            dataBytesMax: {type: integer, format: int64, description: "Beyond it, writes that add data are refused: what the smallest heap among the servers can hold"}
-            clients: {type: integer, description: Connections of this server}
+            dataBytes: {type: integer, format: int64, description: Estimated memory used by znodes}
+            dataBytesMax: {type: integer, format: int64, description: "The data limit, derived from the smallest heap in the cluster. Writes that add data are rejected above it"}
+            clients: {type: integer, description: Client connections to this server}
             clientsMax: {type: integer}
             httpConnections: {type: integer, description: Open HTTP connections of this server}
             httpConnectionsMax: {type: integer, description: The setting http.connectionsMax}
@@ -3200,10 +3239,10 @@ components:
             httpWaitingMax: {type: integer, description: The setting http.waitingMax}
             watchBytes: {type: integer, format: int64, description: Memory of watches and subscriptions}
             watchBytesMax: {type: integer, format: int64}
-            shares: {type: object, additionalProperties: {type: integer, format: int64}, description: "Bytes of the heap, by what they are for"}
-        divergences: {type: integer, description: How often this process had to start the node anew because its tree differed from the leader's}
-        lastDivergence: {type: [string, "null"], description: Where it differed the last time}
-        attention: {type: array, items: {type: string}, description: "What a person should look at, a sentence each, for as long as it lasts; as from /readyz?verbose"}
+            shares: {type: object, additionalProperties: {type: integer, format: int64}, description: "Heap budget in bytes, by purpose"}
+        divergences: {type: integer, description: Number of restarts in this process because the data tree diverged from the leader's}
+        lastDivergence: {type: [string, "null"], description: Location of the last divergence}
+        attention: {type: array, items: {type: string}, description: "Active warnings, one sentence each, as in /readyz?verbose"}
         sessions: {type: integer}
         nodes: {type: integer}
         dataBytes: {type: integer, format: int64}
@@ -3214,7 +3253,7 @@ components:
       type: object
       required: [events]
       properties:
-        serversSinceMs: {$ref: "#/components/schemas/Moment", description: Since when it is known what happened to the servers}
+        serversSinceMs: {$ref: "#/components/schemas/Moment", description: Start of the period for which server events are available}
         events:
           type: array
           items:
@@ -3225,15 +3264,15 @@ components:
               kind:
                 type: string
                 enum: [release, lock, leader, down, up, joined, left, started]
-                description: "`lock`: one that was taken away; the last six are about a server"
+                description: "`lock` is a forced release. The last six values are server events"
               server: {type: integer}
-              seenBy: {type: array, items: {type: integer}, description: The servers that have noticed it}
+              seenBy: {type: array, items: {type: integer}, description: The servers that observed the event}
               namespace: {type: string}
-              number: {type: integer, description: Of the release}
-              changed: {type: integer, description: How many keys}
-              keys: {type: array, items: {type: string}, description: The first three}
+              number: {type: integer, description: The release number}
+              changed: {type: integer, description: Number of changed keys}
+              keys: {type: array, items: {type: string}, description: The first three keys}
               path: {type: string}
-              name: {type: string, description: Of the lock}
+              name: {type: string, description: The lock name}
               session: {$ref: "#/components/schemas/SessionId"}
               owner: {type: string}
               author: {type: string}
@@ -3243,34 +3282,34 @@ components:
       type: object
       required: [toMs, stepMs, commits, sessions, waiting]
       properties:
-        toMs: {$ref: "#/components/schemas/Moment", description: Of the last number}
+        toMs: {$ref: "#/components/schemas/Moment", description: Time of the last data point}
         stepMs: {type: integer}
-        commits: {type: array, items: {type: integer}, description: Transactions a second}
+        commits: {type: array, items: {type: integer}, description: Transactions per second}
         sessions: {type: array, items: {type: integer}}
-        waiting: {type: array, items: {type: integer}, description: How many wait for locks}
+        waiting: {type: array, items: {type: integer}, description: Number of lock waiters}
     Server:
       type: object
       required: [serverId, kind, role, state, ackedZxid]
       properties:
         serverId: {type: integer}
-        kind: {type: string, enum: [VOTER, OBSERVER, NONE], description: "NONE: follows the leader without being a member; it may be about to join"}
-        weight: {type: integer, description: How much its vote counts}
-        address: {type: string, description: Where the other servers reach it}
-        clients: {type: [string, "null"], description: "Where clients connect, if the members know it"}
+        kind: {type: string, enum: [VOTER, OBSERVER, NONE], description: "NONE is a server that replicates from the leader without being a member, for example before it joins"}
+        weight: {type: integer, description: Voting weight}
+        address: {type: string, description: Peer address}
+        clients: {type: [string, "null"], description: "Client address, if known"}
         role: {$ref: "#/components/schemas/Role"}
-        state: {type: string, enum: [up, synchronizing, down], description: "down: there is no link to it"}
+        state: {type: string, enum: [up, synchronizing, down], description: down means that this server has no connection to it}
         ackedZxid: {type: [string, "null"], description: Everything up to this zxid is durable on that server}
-        readOnly: {type: boolean, description: Its disk is nearly full; missing if it has not said so}
-        diskHangs: {type: boolean, description: A write to its journal does not end; missing if it has not said so}
-        behindSeconds: {type: integer, description: "For how long it has lacked something that is committed; missing without a leader that tells it"}
-        behindTransactions: {type: integer, format: int64, description: Committed transactions that it does not have on its disk}
+        readOnly: {type: boolean, description: The server's disk is nearly full. Absent if not reported}
+        diskHangs: {type: boolean, description: A journal write on the server has stalled. Absent if not reported}
+        behindSeconds: {type: integer, description: Time by which the server lags behind the committed log. Absent if there is no leader}
+        behindTransactions: {type: integer, format: int64, description: Committed transactions that are not yet on the server's disk}
     Members:
       type: object
       required: [version, zxid, changing, members]
       properties:
-        version: {type: integer, description: "Rises with each change; 0 before the first, as long as peers.servers counts"}
+        version: {type: integer, description: Increases with each membership change. 0 while the initial peers.servers applies}
         zxid: {$ref: "#/components/schemas/Zxid"}
-        changing: {type: boolean, description: A change is under way}
+        changing: {type: boolean, description: A membership change is in progress}
         members:
           type: array
           items: {$ref: "#/components/schemas/Server"}
@@ -3279,17 +3318,17 @@ components:
       required: [address]
       additionalProperties: false
       properties:
-        address: {type: string, description: "host:port where the other servers reach it"}
-        kind: {type: string, enum: [VOTER, OBSERVER], description: VOTER if it is left out}
+        address: {type: string, description: Peer address as host:port}
+        kind: {type: string, enum: [VOTER, OBSERVER], description: Defaults to VOTER}
         weight: {type: integer, minimum: 0, maximum: 1000}
-        clients: {type: string, description: "[host:]port where clients connect"}
+        clients: {type: string, description: "Client address as [host:]port"}
     MemberWithId:
       type: object
       required: [serverId, address]
       properties:
         serverId: {type: integer, minimum: 1, maximum: 254}
         address: {type: string}
-        kind: {type: string, enum: [VOTER, OBSERVER], description: VOTER if it is left out}
+        kind: {type: string, enum: [VOTER, OBSERVER], description: Defaults to VOTER}
         weight: {type: integer, minimum: 0, maximum: 1000}
         clients: {type: string}
     Leader:
@@ -3311,17 +3350,17 @@ components:
             properties:
               id: {$ref: "#/components/schemas/SessionId"}
               timeoutMs: {type: integer}
-              address: {type: [string, "null"], description: null if it is connected to another server}
-              user: {type: [string, "null"], description: Who has signed in there; null if nobody has}
+              address: {type: [string, "null"], description: Null if the session is connected to another server}
+              user: {type: [string, "null"], description: "The authenticated user, or null if the session is unauthenticated"}
               connection:
                 type: [object, "null"]
-                description: "To any server, as far as this one knows"
+                description: The session's connection to any server, as far as this server can determine
                 required: [server, address, user]
                 properties:
                   server: {type: integer}
                   address: {type: string}
                   user: {type: [string, "null"]}
-              application: {type: string, description: What the client says of itself; empty if nothing}
+              application: {type: string, description: "Application name reported by the client, or empty"}
               holds: &sessionLocks
                 type: array
                 items:
@@ -3331,7 +3370,7 @@ components:
                     path: {type: string}
                     name: {type: string}
               waits: *sessionLocks
-              reads: {type: array, items: {type: string}, description: "What it follows, as NAMESPACE/PREFIX"}
+              reads: {type: array, items: {type: string}, description: "Subscriptions, as NAMESPACE/PREFIX"}
               ephemeralCount: {type: integer}
               ephemerals:
                 type: array
@@ -3341,17 +3380,17 @@ components:
       type: object
       required: [entry, mode, session, token, sinceMs, owner]
       properties:
-        entry: {type: string, description: Name of its znode}
-        mode: {type: string, enum: [MUTEX, READER, WRITER, DELAY], description: "DELAY: the tombstone of a lost holder, which is kept for its lock-delay"}
+        entry: {type: string, description: Name of the entry's znode}
+        mode: {type: string, enum: [MUTEX, READER, WRITER, DELAY], description: "DELAY is the tombstone of a lost holder, retained for its lock-delay"}
         session: {$ref: "#/components/schemas/SessionId"}
-        token: {$ref: "#/components/schemas/Zxid", description: "The fencing token, once it holds the lock"}
-        sinceMs: {$ref: "#/components/schemas/Moment", description: "When it joined the queue, by the clock of the leader at that time"}
-        owner: {type: string, description: What the client says of itself}
+        token: {$ref: "#/components/schemas/Zxid", description: "The fencing token, once the lock is granted"}
+        sinceMs: {$ref: "#/components/schemas/Moment", description: "Time at which the entry joined the queue, from the leader's clock"}
+        owner: {type: string, description: Owner description reported by the client}
     NewLease:
       type: object
       required: [lease, session, ttlMs]
       properties:
-        lease: {type: string, description: "Its id, a secret"}
+        lease: {type: string, description: "The lease ID, which must be kept secret"}
         session: {$ref: "#/components/schemas/SessionId"}
         ttlMs: {type: integer}
     Lease:
@@ -3370,7 +3409,7 @@ components:
         - type: object
           required: [path, name]
           properties:
-            path: {type: string, description: Of the znode whose children are the queue}
+            path: {type: string, description: Path of the znode whose children form the queue}
             name: {type: string}
     LeasedLock:
       allOf:
@@ -3378,14 +3417,14 @@ components:
         - type: object
           required: [granted]
           properties:
-            granted: {type: boolean, description: "false while it waits"}
+            granted: {type: boolean, description: False while the lease is waiting}
     LockHold:
       allOf:
         - $ref: "#/components/schemas/NamedPlace"
         - type: object
           required: [ttlMs]
           properties:
-            ttlMs: {type: integer, description: Of the lease}
+            ttlMs: {type: integer, description: TTL of the lease}
     LockHolder:
       allOf:
         - $ref: "#/components/schemas/LockPlace"
@@ -3395,35 +3434,35 @@ components:
             heldSinceMs:
               type: [integer, "null"]
               format: int64
-              description: "When it was granted, by the clock of the leader at that time; null if this server has not seen it"
+              description: Time of the grant, from the leader's clock. Null if this server did not observe it
     Locks:
       type: object
       required: [total, complete, nowMs, deadlocks, locks]
       properties:
         deadlocks: {type: integer, description: "Number of current deadlocks, certain and possible"}
         certainDeadlocks: {type: integer, description: Number of current deadlocks that are certain}
-        total: {type: integer, description: All that are in use}
-        complete: {type: boolean, description: "false if there are so many that not all were looked at"}
-        nowMs: {$ref: "#/components/schemas/Moment", description: "This server's clock, to compute ages with"}
-        knownSinceMs: {$ref: "#/components/schemas/Moment", description: "Since when this server sees who gets a lock: an entry without `heldSinceMs` was granted before"}
+        total: {type: integer, description: Total number of locks in use}
+        complete: {type: boolean, description: False if there are too many locks to inspect all of them}
+        nowMs: {$ref: "#/components/schemas/Moment", description: "This server's current time, for computing ages"}
+        knownSinceMs: {$ref: "#/components/schemas/Moment", description: Time since which this server has observed grants. An entry without `heldSinceMs` was granted earlier}
         locks:
           type: array
           items:
             type: object
             required: [path, name, kind, held, holders, waiting, queue]
             properties:
-              path: {type: string, description: "Of the znode whose children are the queue; identifies the lock"}
+              path: {type: string, description: Path of the znode whose children form the queue. Identifies the lock}
               name: {type: string}
               kind: {type: string, enum: [LOCK, ELECTION, OTHER]}
-              held: {type: integer, description: How many hold it; more than one only if they are readers}
+              held: {type: integer, description: Number of holders. Greater than one only for shared locks}
               holders:
                 type: array
                 items: {$ref: "#/components/schemas/LockHolder"}
               waiting: {type: integer}
-              mixed: {type: boolean, description: "true if, among the entries shown, there are some of kazoo and some of others: see docs/use/locks.md"}
+              mixed: {type: boolean, description: True if the listed entries include both kazoo and other clients. See docs/use/locks.md}
               queue:
                 type: array
-                description: Who waits, in order
+                description: Waiters in queue order
                 items: {$ref: "#/components/schemas/LockPlace"}
     DeadlockedLock:
       type: object
@@ -3432,8 +3471,8 @@ components:
         path: {type: string}
         name: {type: string}
         token: {$ref: "#/components/schemas/Zxid"}
-        entry: {type: string, description: "The entry that waits; by this name it can be taken out of the queue"}
-        held: {type: boolean, description: "false if the next session does not hold this lock, but is a writer that waits for it too, before this reader"}
+        entry: {type: string, description: "Name of the waiting entry, which a forced release can remove"}
+        held: {type: boolean, description: False if the next session does not hold this lock but is a writer queued ahead of this reader}
     Deadlocks:
       allOf:
         - $ref: "#/components/schemas/DeadlocksEvent"
@@ -3443,22 +3482,22 @@ components:
             nowMs: {$ref: "#/components/schemas/Moment"}
     LocksEvent:
       type: object
-      description: The data of an event `locks` of /api/v1/locks/events
+      description: The data of a `locks` event from /api/v1/locks/events
       required: [changes]
       properties:
-        changes: {type: integer, format: int64, description: Tells one state of all locks from another}
+        changes: {type: integer, format: int64, description: A value that changes whenever any lock changes}
     ResyncEvent:
       type: object
-      description: The data of an event `resync` of a namespace
+      description: The data of a `resync` event
       required: [zxid]
       properties:
         zxid: {$ref: "#/components/schemas/Zxid"}
     DeadlocksEvent:
       type: object
-      description: The data of an event `deadlocks` of /api/v1/locks/events
+      description: The data of a `deadlocks` event from /api/v1/locks/events
       required: [total, deadlocks]
       properties:
-        total: {type: integer, description: Deadlocks that were found since this server started}
+        total: {type: integer, description: Deadlocks detected since this server started}
         deadlocks:
           type: array
           items:
@@ -3470,7 +3509,8 @@ components:
               text: {type: string}
               cycle:
                 type: array
-                description: Each holds what the one before it waits for; begins with the one that has waited longest
+                description: >-
+                  Each element holds the lock that the previous one is waiting for. Starts with the longest waiter
                 items:
                   type: object
                   required: [session, owner, holds, waitsFor, sinceMs]
@@ -3490,9 +3530,9 @@ components:
         token: {$ref: "#/components/schemas/Zxid"}
         session: {$ref: "#/components/schemas/SessionId"}
         owner: {type: string}
-        held: {type: boolean, description: Whether it held the lock or waited for it}
-        author: {type: string, description: "Who did it, as that person says"}
-        from: {type: string, description: The address that the request came from}
+        held: {type: boolean, description: "True if the entry held the lock, false if it was waiting"}
+        author: {type: string, description: "The author, as reported by the caller"}
+        from: {type: string, description: IP address of the request}
         reason: {type: string}
         zxid: {$ref: "#/components/schemas/Zxid"}
         timeMs: {$ref: "#/components/schemas/Moment"}
@@ -3502,7 +3542,7 @@ components:
       properties:
         path: {type: string}
         kind: {type: string, enum: [PERSISTENT, EPHEMERAL, CONTAINER]}
-        below: {type: integer, description: "How many znodes lie below it, counted up to 10000"}
+        below: {type: integer, description: "Number of descendants, counted up to 10000"}
         acl:
           type: array
           items:
@@ -3510,8 +3550,8 @@ components:
             required: [scheme, id, perms]
             properties:
               scheme: {type: string}
-              id: {type: string, description: Without the hash of a password}
-              perms: {type: string, description: "Some of cdrwa: create, delete, read, write, administer"}
+              id: {type: string, description: The ID without its password hash}
+              perms: {type: string, description: "A subset of cdrwa: create, delete, read, write, administer"}
         children:
           type: array
           items: {type: string}

@@ -75,7 +75,8 @@ public final class DiskRings implements DiskLoop {
     }
 
     private Ring here() {
-        return Objects.requireNonNull(rings.get(Thread.currentThread()), "no event loop that can write");
+        return Objects.requireNonNull(
+                rings.get(Thread.currentThread()), "the current thread is not an io_uring event loop");
     }
 
     @Override
@@ -166,7 +167,7 @@ public final class DiskRings implements DiskLoop {
                 ring.initialize();
                 return ring;
             } catch (RuntimeException e) { // as where the process may open no more files
-                throw new IOException("no io_uring to open a file with", e);
+                throw new IOException("cannot create an io_uring instance to open the file", e);
             }
         }
 
@@ -181,7 +182,7 @@ public final class DiskRings implements DiskLoop {
                 }
                 return opened;
             } catch (Exception e) { // the ring's
-                throw new IOException("can't open " + path, e);
+                throw new IOException("cannot open " + path, e);
             } finally {
                 Reference.reachabilityFence(text); // until the kernel has read it
             }
@@ -261,7 +262,7 @@ public final class DiskRings implements DiskLoop {
                 } else {
                     ended.accept(
                             written == 0
-                                    ? new IOException("nothing was written")
+                                    ? new IOException("zero bytes written")
                                     : Errors.newIOException("write", written));
                 }
             };

@@ -61,19 +61,21 @@ public final class NodeProcess {
                 }
                 run = run.next(restarts.after(problem), problem);
                 if (run == null) {
-                    log.error("server {} ends: {}{}", config.id(), text(problem), advice(problem));
+                    log.error("server {} is exiting: {}{}", config.id(), text(problem), advice(problem));
                     return false;
                 }
                 log.error(
-                        "server {} serves no more and starts again {}: {}",
+                        "server {} stopped serving and is restarting {}: {}",
                         config.id(),
-                        run.fromPeers() ? "without its data, which it gets from the others" : "from its disk",
+                        run.fromPeers()
+                                ? "with an empty data directory, to resynchronize from its peers"
+                                : "from its local data",
                         text(problem));
             }
         } catch (ExecutionException e) {
             if (!stopping) {
-                log.error("server {} does not start: {}", config.id(), text(cause(e)));
-                log.debug("the reason in full", e);
+                log.error("server {} failed to start: {}", config.id(), text(cause(e)));
+                log.debug("stack trace of the failure", e);
             }
             return false;
         }
@@ -104,8 +106,8 @@ public final class NodeProcess {
 
     private String advice(Throwable problem) {
         return problem instanceof Divergence && config.peers() == null
-                ? ". No other server has a copy of its data: check the machine's memory and disk. The restart builds"
-                        + " the tree again from the disk; if it fails in the same way, restore a backup"
+                ? ". No other server has a copy of the data; check the host's memory and disk. The restart rebuilds"
+                        + " the tree from disk; if the failure repeats, restore a backup"
                 : "";
     }
 
@@ -127,12 +129,12 @@ public final class NodeProcess {
     private static String owner(String file) {
         String owner;
         try {
-            owner = "it belongs to " + Files.getOwner(Path.of(file));
+            owner = "the file is owned by " + Files.getOwner(Path.of(file));
         } catch (IOException | RuntimeException e) {
-            owner = "it belongs to another user";
+            owner = "the file is owned by another user";
         }
-        return "permission denied, " + owner + "; give the whole data directory to the user that runs the server:"
-                + " chown -R USER DIRECTORY";
+        return "permission denied, " + owner
+                + "; the data directory must be owned by the user that runs the server: chown -R USER DIRECTORY";
     }
 
     /** Vert.x for a node. Linux's io_uring costs less than its epoll, and both less than Java's selectors. */
@@ -167,10 +169,10 @@ public final class NodeProcess {
         try {
             vertx.close().toCompletionStage().toCompletableFuture().get(STOP_SECONDS, TimeUnit.SECONDS);
             if (started) {
-                log.info("server {} has stopped", config.id());
+                log.info("server {} stopped", config.id());
             }
         } catch (ExecutionException | TimeoutException e) {
-            log.warn("server {} could not stop properly: {}", config.id(), e.toString());
+            log.warn("server {} did not shut down cleanly: {}", config.id(), e.toString());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -53,7 +53,6 @@ import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
 import java.io.IOException;
-import java.net.BindException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -77,6 +76,7 @@ public final class NodeVerticle extends VerticleBase {
     private static final Logger log = LoggerFactory.getLogger(NodeVerticle.class);
 
     private static final int DELIVERY_TIDY_MS = 5_000;
+    private static final int PORT_RETRY_MS = 500;
 
     private final ServerConfig config;
     private final Machine machine;
@@ -131,6 +131,7 @@ public final class NodeVerticle extends VerticleBase {
         Future<?> warm = warmUp();
         return openHealth()
                 .compose(ignored -> vertx.executeBlocking(this::openStorage))
+                .compose(this::checkPorts)
                 .compose(this::startPeers)
                 .compose(this::startClients)
                 .compose(this::startLockWatch)
@@ -148,7 +149,7 @@ public final class NodeVerticle extends VerticleBase {
             return null;
         };
         return vertx.executeBlocking(loading, false)
-                .onFailure(e -> log.debug("could not load the journal's code in advance; the server goes on", e));
+                .onFailure(e -> log.debug("cannot preload the journal classes; continuing", e));
     }
 
     /** Before all else: to read much data takes long, and who does so is alive. */
@@ -158,7 +159,7 @@ public final class NodeVerticle extends VerticleBase {
             return Future.succeededFuture();
         }
         return HealthPort.open(vertx, port, this::isReady)
-                .recover(e -> cannotListen("questions about health", "0.0.0.0:" + port, "--http-health-port", e));
+                .recover(e -> cannotListen("health checks", "0.0.0.0:" + port, "--http-health-port", e));
     }
 
     /** Whether clients are served: after its start, a node still looks for a leader, or becomes it. */
@@ -184,15 +185,25 @@ public final class NodeVerticle extends VerticleBase {
         return storage;
     }
 
-    private Future<ZabServer> startPeers(Storage storage) {
+    /** Checks twice, because the kernel may still be closing the listeners of a server that has just stopped. */
+    private Future<Storage> checkPorts(Storage storage) {
         close = storage;
+        Callable<Storage> check = () -> {
+            PortCheck.run(config);
+            return storage;
+        };
+        return vertx.executeBlocking(check)
+                .recover(first -> vertx.timer(PORT_RETRY_MS).compose(elapsed -> vertx.executeBlocking(check)));
+    }
+
+    private Future<ZabServer> startPeers(Storage storage) {
         PeerConfig links = parts.peers();
         if (links == null) {
             return startEngine(storage, PeerTransport.none());
         }
         if (links.trust().insecure()) {
-            warn("peers.insecure is set: whoever reaches the peer port can take part in elections and change every"
-                    + " value. Set peers.cluster, and peers.secretFile or peers.tlsCertificate, instead");
+            warn("peers.insecure is set: any host that can reach the peer port can join elections and modify all"
+                    + " data. Set peers.cluster and either peers.secretFile or peers.tlsCertificate instead");
         }
         return VertxPeerTransport.open(vertx, links)
                 .onSuccess(peers -> remember("peers", peers.tls()))
@@ -293,8 +304,7 @@ public final class NodeVerticle extends VerticleBase {
     private <T> Future<T> withoutClients(Throwable problem) {
         ServerConfig.ClientPort tls = config.protection().clients();
         return problem instanceof TlsPort.Closed && tls != null
-                ? cannotListen(
-                        "clients by TLS", PeerAddress.text(tls.address(), tls.port()), "--client-tls-port", problem)
+                ? cannotListen("TLS clients", PeerAddress.text(tls.address(), tls.port()), "--client-tls-port", problem)
                 : cannotListen(
                         "clients",
                         PeerAddress.text(
@@ -340,7 +350,7 @@ public final class NodeVerticle extends VerticleBase {
                     if (settings.tls() != null) {
                         settings.tls().watch(vertx);
                     } else if (!PeerAddress.loopback(settings.address())) {
-                        warn("http.insecure is set: passwords, tokens and values pass the network in clear text");
+                        warn("http.insecure is set: passwords, access tokens and values are sent in plaintext");
                     }
                 })
                 .compose(settings -> HttpApi.start(vertx, settings, dependencies)
@@ -372,44 +382,24 @@ public final class NodeVerticle extends VerticleBase {
     }
 
     private Future<Void> withoutHttp(Throwable problem) {
-        if (config.httpOptional() && isBind(problem) && !(problem instanceof OtherClients.PortClosed)) {
+        if (config.httpOptional() && PortCheck.isBind(problem) && !(problem instanceof OtherClients.PortClosed)) {
             log.warn(
-                    "port {} is taken, and admin.serverPort is not set: no HTTP API and no admin UI here",
+                    "port {} is already in use and admin.serverPort is not set; the HTTP API and admin UI are disabled",
                     config.http().port());
             return Future.succeededFuture();
         }
         String address = config.http().address();
         return problem instanceof OtherClients.PortClosed
                 ? cannotListen(
-                        "clients of Nacos",
+                        "Nacos clients",
                         PeerAddress.text(address, config.http().clientsOf().nacosPort()),
                         "--http-nacos-grpc-port",
                         problem)
                 : cannotListen("HTTP", PeerAddress.text(address, config.http().port()), "--http-port", problem);
     }
 
-    private static <T> Future<T> cannotListen(String forWhom, String address, String flag, Throwable e) {
-        String why = String.valueOf(e.getMessage());
-        String what = why;
-        if (why.contains("assign requested address")) {
-            what = "this machine has no such address";
-        } else if (why.contains("Permission denied")) {
-            what = "this user may not, as for most ports below 1024; " + flag + " changes the port";
-        } else if (isBind(e)) {
-            what = "it is taken; " + flag + " changes the port";
-        }
-        return Future.failedFuture(new IOException("cannot listen for " + forWhom + " at " + address + ": " + what, e));
-    }
-
-    private static boolean isBind(@Nullable Throwable e) {
-        return e != null && (e instanceof BindException || isNativeBind(e) || isBind(e.getCause()));
-    }
-
-    /** Netty's native transport has no exception class for a failed bind, but its message names the call. */
-    private static boolean isNativeBind(Throwable e) {
-        return e instanceof IOException
-                && e.getMessage() != null
-                && e.getMessage().startsWith("bind(");
+    private static <T> Future<T> cannotListen(String purpose, String address, String flag, Throwable cause) {
+        return Future.failedFuture(PortCheck.cannotListen(purpose, address, flag, cause));
     }
 
     @Override
@@ -480,7 +470,7 @@ public final class NodeVerticle extends VerticleBase {
         private void lookOn(Vertx vertx) {
             WorkerPool.MONITORING
                     .run(vertx, this::look)
-                    .onFailure(e -> attention.happens("look", "the server can't look into " + dataDir + ": " + e));
+                    .onFailure(e -> attention.happens("look", "cannot inspect " + dataDir + ": " + e));
         }
 
         Void look() throws IOException {
@@ -498,7 +488,7 @@ public final class NodeVerticle extends VerticleBase {
             } else {
                 attention.lasts(
                         Attention.DAMAGED,
-                        "damaged data was set aside in " + damaged + ": check the disk, then delete it");
+                        "corrupt data was quarantined in " + damaged + "; check the disk, then delete that directory");
             }
             return null;
         }

@@ -34,7 +34,7 @@ final class PresentClients {
                             now = found;
                             seen = changes;
                         })
-                        .onFailure(e -> LOG.error("can't tell who is connected", e));
+                        .onFailure(e -> LOG.error("cannot list the connected clients", e));
             }
         });
     }

@@ -163,8 +163,8 @@ public record ServerConfig(
             if (minSessionTimeoutMs() > maxSessionTimeoutMs()) {
                 settings.problem(
                         Settings.CLIENT_MIN_SESSION_TIMEOUT_MS,
-                        "the shortest session timeout, " + minSessionTimeoutMs()
-                                + " ms, must not be longer than the longest, " + maxSessionTimeoutMs() + " ms");
+                        "the minimum session timeout, " + minSessionTimeoutMs() + " ms, must not exceed the maximum, "
+                                + maxSessionTimeoutMs() + " ms");
             }
         }
 
@@ -242,9 +242,10 @@ public record ServerConfig(
                     && !settings.get(Settings.HTTP_INSECURE)) {
                 settings.problem(
                         Settings.HTTP_ADDRESS,
-                        "\"" + address + "\" is reached by other machines, which needs TLS and a user: start once with"
-                                + " 127.0.0.1 and make the first user (latchkey users add NAME --role admin), then set"
-                                + " http.tlsCertificate and http.tlsKey too. http.insecure: true allows it without TLS");
+                        "\"" + address
+                                + "\" is reachable from other hosts, which requires TLS and a user. Start once with 127.0.0.1, create"
+                                + " the first user (latchkey users add NAME --role admin), then set http.tlsCertificate and"
+                                + " http.tlsKey. To run without TLS, set http.insecure: true");
             }
         }
 
@@ -260,8 +261,8 @@ public record ServerConfig(
                 if (clear && !settings.get(Settings.HTTP_INSECURE)) {
                     settings.problem(
                             Settings.HTTP_OTHER_CLUSTERS,
-                            "passwords would go to " + name + " in clear text: use https://, or allow it by"
-                                    + " http.insecure: true");
+                            "passwords would be sent to " + name
+                                    + " in plaintext; use https://, or set http.insecure: true");
                 }
             });
             return new OtherClusters(addresses, authority == null ? null : new StoreFile(authority));
@@ -283,7 +284,7 @@ public record ServerConfig(
             if (!settings.get(Settings.HTTP_ADMIN_KEY_REQUIRED)) {
                 settings.problem(
                         Settings.HTTP_ADMIN_KEY_REQUIRED,
-                        "an administrator's key is set, but this says that no key is required: remove one of the two");
+                        "must not be false while an admin key is configured; remove one of the two settings");
             }
             return new AdminKey(key);
         }
@@ -306,8 +307,8 @@ public record ServerConfig(
             } else if (httpPort + NACOS_PORTS_APART > PORT_MAX) {
                 settings.problem(
                         Settings.HTTP_PORT,
-                        "clients of Nacos look for a port that is " + NACOS_PORTS_APART
-                                + " higher, and there is none: choose a lower one, or set http.nacosGrpcPort");
+                        "Nacos clients connect to the HTTP port plus " + NACOS_PORTS_APART
+                                + ", which exceeds 65535; choose a lower port, or set http.nacosGrpcPort");
                 return 0;
             }
             return httpPort + NACOS_PORTS_APART;
@@ -321,8 +322,7 @@ public record ServerConfig(
                 OtherCenters centers, @Nullable PeerConfig peers, ServerConfig.@Nullable ClientPort tls) {
             if (settings.find(Settings.CLIENT_PORT) == null && settings.find(Settings.CLIENT_TLS_PORT) == null) {
                 settings.problem(
-                        Settings.CLIENT_PORT,
-                        "there is to be no port without TLS, and there is none with it: set client.tlsPort");
+                        Settings.CLIENT_PORT, "the plaintext client port is disabled, so client.tlsPort must be set");
             }
             Map<Setting<?>, PeerAddress> open = new LinkedHashMap<>();
             add(open, Settings.CLIENT_PORT, settings.get(Settings.CLIENT_ADDRESS), settings.find(Settings.CLIENT_PORT));
@@ -363,8 +363,8 @@ public record ServerConfig(
 
         private void same(Setting<?> one, Setting<?> other, int port) {
             settings.problems()
-                    .add(settings.placeOf(one) + " and " + settings.placeOf(other) + " both name port " + port
-                            + " of this server; they must differ");
+                    .add(settings.placeOf(one) + " and " + settings.placeOf(other) + " both use port " + port
+                            + "; they must differ");
         }
 
         /**
@@ -394,7 +394,8 @@ public record ServerConfig(
             PeerAddress self = servers.get(id);
             if (self == null) {
                 settings.problem(
-                        Settings.ID, "this server is " + id + ", but " + place + " has only " + servers.keySet());
+                        Settings.ID,
+                        "server ID " + id + " is not listed in " + place + ", which contains " + servers.keySet());
                 return null;
             }
             String given = settings.find(Settings.PEERS_ADDRESS);
@@ -411,9 +412,9 @@ public record ServerConfig(
             if (stranger != null && !broken) {
                 settings.problems()
                         .add(stranger
-                                + " which other machines reach, so servers must prove that they belong together: set"
-                                + " peers.cluster, and peers.secretFile (or peers.tlsCertificate, peers.tlsKey and"
-                                + " peers.tlsAuthority), on all servers; or set peers.insecure to true to do without");
+                                + " and is reachable from other hosts, so peer authentication is required. On all servers, set"
+                                + " peers.cluster and either peers.secretFile or peers.tlsCertificate, peers.tlsKey and"
+                                + " peers.tlsAuthority. To disable this check, set peers.insecure to true");
             }
             int frameBytesMax = settings.get(Settings.PEERS_FRAME_BYTES_MAX);
             long unsentBytesMax = settings.get(Settings.PEERS_UNSENT_BYTES_MAX);
@@ -445,15 +446,15 @@ public record ServerConfig(
                 if (server.getKey() != (int) settings.get(Settings.ID) && address.wildcard()) {
                     settings.problem(
                             Settings.PEERS_SERVERS,
-                            "nobody can dial server " + server.getKey() + " at " + address
-                                    + "; it must be an address that the other servers reach");
+                            "server " + server.getKey() + " has the wildcard address " + address
+                                    + "; it must be an address that the other servers can connect to");
                 }
                 if (found == null && !trust.allows(address.host())) {
-                    found = place + ": server " + server.getKey() + " is at " + address + ",";
+                    found = place + ": server " + server.getKey() + " is at " + address;
                 }
             }
             if (found == null && !trust.allows(bind)) {
-                found = settings.placeOf(Settings.PEERS_ADDRESS) + ": \"" + bind + "\" is reached from elsewhere";
+                found = settings.placeOf(Settings.PEERS_ADDRESS) + ": the peer port binds to \"" + bind + "\"";
             }
             return found;
         }
@@ -479,8 +480,8 @@ public record ServerConfig(
             if (certificate != null || authority != null || settings.find(key) != null) {
                 settings.problems()
                         .add(
-                                "peers.tlsCertificate, peers.tlsKey (if the key is not in the same file) and peers.tlsAuthority belong"
-                                        + " together: give all three");
+                                "peer TLS requires peers.tlsCertificate, peers.tlsAuthority and, unless the certificate file"
+                                        + " contains the private key, peers.tlsKey");
             }
             return null;
         }

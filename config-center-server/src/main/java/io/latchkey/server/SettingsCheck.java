@@ -50,7 +50,7 @@ record SettingsCheck(ResolvedSettings settings, List<String> problems) {
             return secret;
         }
         if (secret != null) {
-            problem(inFile, "give " + itself + " or " + inFile + ", not both");
+            problem(inFile, itself + " and " + inFile + " are mutually exclusive");
             return null;
         }
         String text = read(inFile, file);

@@ -67,7 +67,7 @@ record TlsConfigReader(SettingsCheck settings) {
     private @Nullable Path revoked(Setting<Path> lists, @Nullable StoreFile authority, String missing) {
         Path found = settings.find(lists);
         if (found != null && authority == null) {
-            settings.problem(lists, "to judge certificates, set " + missing + " too");
+            settings.problem(lists, "verifying certificates also requires " + missing);
         }
         return found;
     }
@@ -76,9 +76,7 @@ record TlsConfigReader(SettingsCheck settings) {
         Path lists = revoked(Settings.CLIENT_TLS_REVOKED, authority, "client.tlsAuthority");
         boolean strict = settings.get(Settings.CLIENT_TLS_REVOKED_STRICT);
         if (strict && lists == null) {
-            settings.problem(
-                    Settings.CLIENT_TLS_REVOKED_STRICT,
-                    "to know which certificates were revoked, set client.tlsRevoked too");
+            settings.problem(Settings.CLIENT_TLS_REVOKED_STRICT, "requires a CRL file in client.tlsRevoked");
         }
         return lists == null ? null : new RevocationCheck(lists, strict);
     }
@@ -99,8 +97,8 @@ record TlsConfigReader(SettingsCheck settings) {
         if (client == null || secret == null || url == null || roles.roles().isEmpty()) {
             settings.problem(
                     Settings.HTTP_OIDC_ISSUER,
-                    "to sign in with a provider takes http.oidcClientId, http.oidcClientSecretFile, http.oidcRoles"
-                            + " (as developers=editor, operators=admin) and http.url too");
+                    "single sign-on also requires http.oidcClientId, http.oidcClientSecretFile, http.oidcRoles (for"
+                            + " example developers=editor, operators=admin) and http.url");
             return null;
         }
         return new OidcConfig(
@@ -132,8 +130,9 @@ record TlsConfigReader(SettingsCheck settings) {
             if (!id.isEmpty() && !TENANT.matcher(id).matches()) {
                 settings.problem(
                         Settings.HTTP_OIDC_TENANTS,
-                        "'" + id + "' is no id of a tenant, as 11111111-2222-3333-4444-555555555555; Entra shows it on"
-                                + " the first page");
+                        "'" + id
+                                + "' must be a tenant ID such as 11111111-2222-3333-4444-555555555555; see the Overview page in"
+                                + " Microsoft Entra");
             } else if (!id.isEmpty()) {
                 tenants.add(id.toLowerCase(Locale.ROOT));
             }
@@ -163,12 +162,14 @@ record TlsConfigReader(SettingsCheck settings) {
         if (certificate == null) {
             settings.problem(
                     Settings.CLIENT_TLS_PORT,
-                    "TLS needs a certificate: set client.tlsCertificate, or http.tlsCertificate for this port and HTTP");
+                    "TLS requires a certificate; set client.tlsCertificate, or http.tlsCertificate to use one"
+                            + " certificate for both ports");
             return null;
         }
         if (auth != ClientAuth.NONE && authority == null) {
             settings.problem(
-                    Settings.CLIENT_TLS_CLIENT_AUTH, "to judge the certificates of clients, set client.tlsAuthority");
+                    Settings.CLIENT_TLS_CLIENT_AUTH,
+                    "verifying client certificates requires a CA certificate in client.tlsAuthority");
             return null;
         }
         String address = settings.find(Settings.CLIENT_TLS_ADDRESS);

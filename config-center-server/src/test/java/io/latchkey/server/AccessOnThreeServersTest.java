@@ -42,7 +42,7 @@ class AccessOnThreeServersTest extends WithThreeServers {
                     .map(answer -> answer.statusCode() + answer.body())
                     .distinct()
                     .toList();
-            assertThat(answers).singleElement().asString().startsWith("401").contains("the name or the password");
+            assertThat(answers).singleElement().asString().startsWith("401").contains("invalid user name or password");
         }
     }
 

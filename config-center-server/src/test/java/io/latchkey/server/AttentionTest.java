@@ -31,7 +31,9 @@ class AttentionTest {
         Path file = dir.resolve("logs/audit.json");
         try (Nodes nodes = Nodes.alone()) {
             nodes.start(1, dir.resolve("data"), Map.of(Settings.HTTP_AUDIT_FILE, file.toString()));
-            Nodes.until("it is named", () -> attention(nodes, 1).toString().contains("can't be written to " + file));
+            Nodes.until(
+                    "it is named",
+                    () -> attention(nodes, 1).toString().contains("cannot write the audit log to " + file));
             Files.createDirectory(file.getParent());
             Nodes.until("all is well", () -> attention(nodes, 1).isEmpty());
             assertThat(file).exists();

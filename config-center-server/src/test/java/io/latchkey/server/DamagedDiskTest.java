@@ -112,7 +112,7 @@ class DamagedDiskTest {
             client.sync("/", (code, path, context) -> {}, null);
             assertThat(client.getData("/damaged", false, null)).isNotNull();
         }
-        assertThat(data(victim).resolve("damaged-1/reason.txt")).content().contains("the journal is damaged");
+        assertThat(data(victim).resolve("damaged-1/reason.txt")).content().contains("the journal is corrupt");
         assertThat(data(victim).resolve("damaged-1/journal")).isDirectoryContaining("glob:**.cq4");
 
         // readmitted: with one of the others down it is needed for the quorum
@@ -140,8 +140,8 @@ class DamagedDiskTest {
         damage(2, "/damaged");
         start(1);
         assertThat(nodes.http(1, "GET", "/readyz?verbose").body())
-                .contains("the journal is damaged")
-                .contains("asks the others for proposal");
+                .contains("the journal is corrupt")
+                .contains("is fetching proposal");
         start(2);
         start(3);
         nodes.awaitLeader();
@@ -208,7 +208,7 @@ class DamagedDiskTest {
         write(1);
         nodes.stop(1);
         damage(1, "/damaged");
-        assertThatThrownBy(() -> start(1)).hasMessageContaining("the journal is damaged");
+        assertThatThrownBy(() -> start(1)).hasMessageContaining("the journal is corrupt");
         assertThat(data(1).resolve("damaged-1")).doesNotExist();
     }
 }

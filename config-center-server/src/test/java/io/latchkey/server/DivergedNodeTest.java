@@ -144,7 +144,7 @@ class DivergedNodeTest {
             return loader(zxid).finish(0);
         } catch (IllegalArgumentException e) { // it names the digest that it has computed
             String text = String.valueOf(e.getMessage());
-            return loader(zxid).finish(Long.parseUnsignedLong(text.substring(10, text.indexOf(',')), 16));
+            return loader(zxid).finish(Long.parseUnsignedLong(text.replaceFirst("^the digest is (\\w+),.*", "$1"), 16));
         }
     }
 

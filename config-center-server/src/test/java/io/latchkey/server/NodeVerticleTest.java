@@ -115,7 +115,7 @@ class NodeVerticleTest {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             String port = Integer.toString(taken.getLocalPort());
             assertThatThrownBy(() -> start(config(1, Map.of(Settings.CLIENT_PORT, port))))
-                    .hasMessageContaining("cannot listen for clients at 127.0.0.1:" + port + ": it is taken")
+                    .hasMessageContaining("cannot listen for clients at 127.0.0.1:" + port + ": address already in use")
                     .hasMessageContaining("--client-port");
         }
         start(config(1, Map.of()));
@@ -155,7 +155,8 @@ class NodeVerticleTest {
     @Test
     void an_address_of_another_machine_is_named_as_such() {
         assertThatThrownBy(() -> start(config(1, Map.of(Settings.CLIENT_ADDRESS, "192.0.2.1"))))
-                .hasMessageEndingWith("cannot listen for clients at 192.0.2.1:0: this machine has no such address");
+                .hasMessageEndingWith(
+                        "cannot listen for clients at 192.0.2.1:0: the address does not belong to this host");
     }
 
     @Test
@@ -180,7 +181,7 @@ class NodeVerticleTest {
             int port = taken.getLocalPort();
             ServerConfig asked = config(1, Map.of(Settings.HTTP_PORT, Integer.toString(port)));
             assertThatThrownBy(() -> start(asked))
-                    .hasMessageContaining("cannot listen for HTTP at 127.0.0.1:" + port + ": it is taken")
+                    .hasMessageContaining("cannot listen for HTTP at 127.0.0.1:" + port + ": address already in use")
                     .hasMessageContaining("--http-port");
             ServerConfig usual = new ServerConfig(
                     asked.settings(),
@@ -225,7 +226,7 @@ class NodeVerticleTest {
                 .hasMessageContaining("latchkey users add");
         assertThatThrownBy(() ->
                         start(config(1, Map.of(Settings.HTTP_ADDRESS, "0.0.0.0", Settings.HTTP_INSECURE, "true"))))
-                .hasMessageContaining("there are no users");
+                .hasMessageContaining("no user exists");
     }
 
     @Test

@@ -79,7 +79,7 @@ class TlsOnlyTest {
             String port = Integer.toString(taken.getLocalPort());
             assertThatThrownBy(
                             () -> nodes.start(1, dir.resolve("data"), settings(Map.of(Settings.CLIENT_TLS_PORT, port))))
-                    .hasMessageContaining("clients by TLS at 127.0.0.1:" + port + ": it is taken")
+                    .hasMessageContaining("TLS clients at 127.0.0.1:" + port + ": address already in use")
                     .hasMessageContaining("--client-tls-port");
         }
     }
@@ -122,6 +122,6 @@ class TlsOnlyTest {
     @Test
     void without_any_port_for_clients_it_does_not_start() {
         assertThatThrownBy(() -> Nodes.alone().config(1, dir.resolve("data"), Map.of(Settings.CLIENT_PORT, "none")))
-                .hasMessageContaining("set client.tlsPort");
+                .hasMessageContaining("client.tlsPort must be set");
     }
 }

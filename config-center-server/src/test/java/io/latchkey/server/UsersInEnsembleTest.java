@@ -147,7 +147,8 @@ class UsersInEnsembleTest {
             }
             start(nodes, others);
             expectUsers(nodes, others.get(0), token, revoked);
-            expectNoStart(nodes, leader, "this machine has no such address"); // and users, of whom the others know
+            expectNoStart(
+                    nodes, leader, "the address does not belong to this host"); // and users, of whom the others know
         }
     }
 
@@ -161,7 +162,7 @@ class UsersInEnsembleTest {
             for (int id : List.of(1, 2, 3)) {
                 nodes.stop(id);
                 if (id == 3) {
-                    expectNoStart(nodes, id, "there are no users");
+                    expectNoStart(nodes, id, "no user exists");
                 }
                 start(nodes, List.of(id));
                 Nodes.until("server " + id + " serves", () -> nodes.cluster(id).getBoolean("serving"));

@@ -85,9 +85,8 @@ public final class AccessChange {
 
     private static void requireSeen(String what, int now, int seen) {
         if (seen >= 0 && seen != now) {
-            throw AccessRefusal.conflict(
-                    "somebody else has " + (seen == 0 ? "made " : now == 0 ? "removed " : "changed ") + what
-                            + " since you looked; nothing was changed: look again, and decide");
+            throw AccessRefusal.conflict(what + " was " + (seen == 0 ? "created " : now == 0 ? "deleted " : "changed ")
+                    + "concurrently; nothing was changed. Reload it and retry");
         }
     }
 
@@ -118,7 +117,7 @@ public final class AccessChange {
      */
     public Set<String> signOut(String name, boolean disable) {
         if (rights.user(name) == null) {
-            throw AccessRefusal.missing("there is no user '" + name + "'");
+            throw AccessRefusal.missing("user '" + name + "' not found");
         }
         Set<String> names = Persons.of(tree, rights).names(name);
         put(names.stream()
@@ -148,7 +147,7 @@ public final class AccessChange {
             newPerson(who, name, roles);
             return;
         } else if (there.disabled()) {
-            throw AccessRefusal.conflict("'" + there.name() + "' is disabled here: ask an administrator");
+            throw AccessRefusal.conflict("user '" + there.name() + "' is disabled; contact an administrator");
         }
         User now = there.with(roles, false);
         if (!now.equals(there)) {
@@ -181,9 +180,8 @@ public final class AccessChange {
                 .findFirst()
                 .orElse(null);
         if (other != null) {
-            throw AccessRefusal.conflict(
-                    "user '" + other.name() + "' is disabled here, who may be you: an administrator has to"
-                            + " enable or remove that user first");
+            throw AccessRefusal.conflict("the disabled user '" + other.name()
+                    + "' may be the same person; an administrator must enable or delete that user first");
         }
         String free = ProviderAccounts.freeName(
                 name,
@@ -214,7 +212,7 @@ public final class AccessChange {
      */
     public void samePerson(String user, String as, Identity by) {
         if (!as.isEmpty() && !as.equals(user) && rights.user(as) == null) {
-            throw AccessRefusal.missing("there is no user '" + as + "', who could be the same person as " + user);
+            throw AccessRefusal.missing("cannot link " + user + " to user '" + as + "': user not found");
         }
         Persons now = Persons.of(tree, rights);
         Set<String> names = now.names(user);
@@ -222,8 +220,8 @@ public final class AccessChange {
                 && names.size() > 1
                 && names.contains(by.name())
                 && (as.isEmpty() || as.equals(user) || !names.contains(as))) {
-            throw AccessRefusal.conflict("you are " + String.join(" and ", names)
-                    + ": that one of them is somebody else, another administrator has to say");
+            throw AccessRefusal.conflict(
+                    String.join(" and ", names) + " are your own accounts; only another administrator can unlink them");
         }
         forgetPerson(user);
         if (!as.isEmpty()) {
@@ -242,7 +240,7 @@ public final class AccessChange {
         Map<String, User> users = users();
         User user = users.remove(name);
         if (user == null) {
-            throw AccessRefusal.missing("there is no user '" + name + "'");
+            throw AccessRefusal.missing("user '" + name + "' not found");
         }
         requireAdministrator(users);
         endSignIns(name);
@@ -260,7 +258,8 @@ public final class AccessChange {
 
     public void put(Role role) {
         if (role.isBuiltIn()) {
-            throw AccessRefusal.conflict("role '" + role.name() + "' comes with the server: give yours another name");
+            throw AccessRefusal.conflict(
+                    "role '" + role.name() + "' is built in and cannot be changed; choose another name");
         }
         requests.store(AccessTree.ROLES, role.name(), AccessTree.encode(role));
     }
@@ -268,12 +267,11 @@ public final class AccessChange {
     public void removeRole(String name) {
         Role role = rights.role(name);
         if (role == null) {
-            throw AccessRefusal.missing("there is no role '" + name + "'");
+            throw AccessRefusal.missing("role '" + name + "' not found");
         } else if (role.isBuiltIn()) {
-            throw AccessRefusal.conflict("role '" + name + "' comes with the server and stays");
+            throw AccessRefusal.conflict("role '" + name + "' is built in and cannot be deleted");
         } else if (tree.node(AccessTree.ROLES + "/" + name) == null) {
-            throw AccessRefusal.conflict(
-                    "role '" + name + "' is built in and has not been changed: there is nothing to remove");
+            throw AccessRefusal.conflict("role '" + name + "' is built in and already has its default rules");
         }
         List<String> holders = new ArrayList<>();
         rights.users().stream().filter(user -> user.roles().contains(name)).forEach(user -> holders.add(user.name()));
@@ -281,8 +279,8 @@ public final class AccessChange {
                 .filter(token -> !token.ended() && token.roles().contains(name))
                 .forEach(token -> holders.add("token " + token.id()));
         if (!holders.isEmpty()) {
-            throw AccessRefusal.conflict("role '" + name + "' is still given to " + String.join(", ", holders)
-                    + ": take it from them first");
+            throw AccessRefusal.conflict(
+                    "role '" + name + "' is still assigned to " + String.join(", ", holders) + "; unassign it first");
         }
         requests.remove(AccessTree.ROLES, name);
     }
@@ -294,9 +292,8 @@ public final class AccessChange {
         } else {
             String maker = families.maker(token);
             if (families.ofMaker(maker).size() >= TOKENS_MAX) {
-                throw AccessRefusal.conflict(
-                        maker + " has made " + TOKENS_MAX + " tokens that are valid, and can't make"
-                                + " more: revoke some that nobody needs (latchkey tokens list), and let new ones expire");
+                throw AccessRefusal.conflict(maker + " has reached the limit of " + TOKENS_MAX
+                        + " valid tokens; revoke unused ones (latchkey tokens list), and set an expiry on new ones");
             }
         }
         requests.store(AccessTree.TOKENS, token.id(), AccessTree.encode(token));
@@ -311,7 +308,8 @@ public final class AccessChange {
                 .toList();
         int tooMany = own.size() + 1 - PERSONAL_TOKENS_MAX;
         if (tooMany > others.size()) {
-            throw AccessRefusal.conflict("too many tokens were made with each other: sign in with your password");
+            throw AccessRefusal.conflict(
+                    "the chain of tokens created by other tokens is too long; authenticate with your password");
         } else if (tooMany > 0) {
             remove(others.subList(0, tooMany));
         }
@@ -321,7 +319,8 @@ public final class AccessChange {
     public void removeToken(String id) {
         Token token = rights.token(id);
         if (token == null) {
-            throw AccessRefusal.missing("there is no token '" + id + "'; its id is the part between the first two _");
+            throw AccessRefusal.missing(
+                    "token '" + id + "' not found; the ID is the part between the first two underscores");
         }
         remove(List.of(token));
     }
@@ -393,14 +392,14 @@ public final class AccessChange {
 
     private void requireRole(String name) {
         if (rights.role(name) == null) {
-            throw AccessRefusal.conflict("there is no role '" + name + "'"); // others may not see which there are
+            throw AccessRefusal.conflict("role '" + name + "' not found"); // others may not see which there are
         }
     }
 
     private static void requireAdministrator(Map<String, User> users) {
         if (!new AccessRights(users, Map.of(), Map.of()).hasAdministrator()) {
-            throw AccessRefusal.conflict("somebody has to be left who is an administrator with a password: "
-                    + "give another user the role " + Role.ADMIN + " first");
+            throw AccessRefusal.conflict("at least one administrator with a password must remain; assign the role "
+                    + Role.ADMIN + " to another user first");
         }
     }
 

@@ -197,7 +197,7 @@ public final class AccessRights {
     /** Every decision about rights is made here. */
     public Decision decide(Identity who, Verb verb, Target target) {
         if (who.kind() == Identity.Kind.ANYBODY && isOpen()) {
-            return new Decision(true, "there are no users, so nobody has to sign in");
+            return new Decision(true, "authentication is disabled because no users exist");
         }
         for (Role role : rolesOf(who)) {
             for (Rule rule : role.rules()) {
@@ -298,7 +298,7 @@ public final class AccessRights {
 
     /**
      * Whether a human signs so. Programs have a token, a user who signs in by a certificate alone, or the
-     * administrator's key.
+     * admin key.
      *
      * @param who as records name an {@link Identity}; a user who is gone may have been a human
      */
@@ -328,7 +328,7 @@ public final class AccessRights {
 
     private String named(Identity who) {
         List<String> names = rolesOf(who).stream().map(Role::name).toList();
-        return who + (names.isEmpty() ? ", who has no role," : " (" + String.join(", ", names) + ")");
+        return who + (names.isEmpty() ? " (no roles)" : " (" + String.join(", ", names) + ")");
     }
 
     /** Whether there would be an administrator who can sign in, if these were the rights. */

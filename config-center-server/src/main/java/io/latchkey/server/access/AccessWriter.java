@@ -38,7 +38,8 @@ public record AccessWriter(LoopView view) {
                     }
                     return round < ROUNDS_MAX
                             ? attempt(by, plan, committed.tree(), round + 1)
-                            : Future.failedFuture(AccessRefusal.conflict("refused with " + error + ": try again"));
+                            : Future.failedFuture(
+                                    AccessRefusal.conflict("the change was rejected with " + error + "; retry"));
                 });
     }
 }

@@ -80,17 +80,17 @@ public final class AuditFile implements AuditCourier.Receiver {
 
     private void succeeded() {
         if (attention.over(Attention.AUDIT_FILE)) {
-            log.info("the audit trail is written to {} again", file);
+            log.info("writing the audit log to {} has resumed", file);
         }
     }
 
     /** It is tried again: somebody may have to make the directory first. */
     private void failed(Throwable why) {
         String reason = why instanceof AccessDeniedException
-                ? "this server's user may not write there"
-                : why instanceof NoSuchFileException ? "there is no such directory" : why.toString();
-        String what = "the audit trail can't be written to " + file + ": " + reason
-                + ". The file gets what it lacks once it can, as far as the servers still have it";
+                ? "permission denied"
+                : why instanceof NoSuchFileException ? "the directory does not exist" : why.toString();
+        String what = "cannot write the audit log to " + file + ": " + reason
+                + "; retrying for as long as the servers retain the records";
         if (attention.lasts(Attention.AUDIT_FILE, what)) {
             log.warn("{}", what);
         }
@@ -167,7 +167,7 @@ public final class AuditFile implements AuditCourier.Receiver {
             }
             return last;
         } catch (IOException | UnsupportedOperationException e) {
-            log.debug("{} has no second name", file, e);
+            log.debug("cannot create a hard link to {}", file, e);
             return file; // a file system without such names, or a directory of others
         }
     }
@@ -185,8 +185,8 @@ public final class AuditFile implements AuditCourier.Receiver {
             attention.over(Attention.AUDIT_POSITION);
             return true;
         } catch (IOException e) {
-            String what = "this server can't make files beside " + file + " (" + e
-                    + "): once that was moved away, it may lack records or have some twice";
+            String what = "cannot create position files next to " + file + " (" + e
+                    + "); after log rotation, records may be missing or duplicated";
             if (attention.lasts(Attention.AUDIT_POSITION, what)) {
                 log.warn("{}", what);
             }

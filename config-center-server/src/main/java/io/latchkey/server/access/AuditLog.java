@@ -137,7 +137,7 @@ public final class AuditLog {
         LogTrace trace = LogTrace.current();
         return view.submit(new Submission(0, 0, by.caller(), null, record))
                 .onFailure(e -> trace.during(() -> log.warn(
-                        "not in the audit trail: {} {}, {} by {}: {}", action, target, result, by, e.toString())))
+                        "cannot write audit record: {} {}, {} by {}: {}", action, target, result, by, e.toString())))
                 .transform(done -> Future.succeededFuture());
     }
 

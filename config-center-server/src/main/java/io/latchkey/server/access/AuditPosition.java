@@ -62,7 +62,7 @@ record AuditPosition(long timeMs, long zxid, long number) {
                         Provenance.SERVER,
                         "miss",
                         "audit trail",
-                        records + " not kept any more",
+                        records + " no longer retained",
                         "written " + (timeMs == 0 ? "" : "after " + Instant.ofEpochMilli(timeMs) + " and ") + "before "
                                 + Instant.ofEpochMilli(next.timeMs())));
     }

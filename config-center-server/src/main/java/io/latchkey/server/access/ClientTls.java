@@ -66,7 +66,7 @@ public final class ClientTls {
             context.init(own, trust, null);
             return context;
         } catch (GeneralSecurityException e) {
-            throw new IOException("this Java platform has no TLS: " + e.getMessage(), e);
+            throw new IOException("this JVM does not support TLS: " + e.getMessage(), e);
         }
     }
 }

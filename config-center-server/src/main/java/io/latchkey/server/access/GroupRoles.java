@@ -43,14 +43,14 @@ public record GroupRoles(Map<String, Set<String>> roles) {
             entry.region(at, text.length());
             if (!entry.lookingAt() || entry.group(3).isEmpty()) {
                 String rest = text.substring(at).lines().findFirst().orElse("").strip();
-                throw new IllegalArgumentException("'" + rest + "' does not begin with GROUP=ROLE");
+                throw new IllegalArgumentException("'" + rest + "' must start with GROUP=ROLE");
             }
             String quoted = entry.group(1);
             String group = quoted == null ? entry.group(2) : quoted.replace("\"\"", "\"");
             if (quoted == null && PART_OF_A_NAME.contains(group.toLowerCase(Locale.ROOT))) {
-                throw new IllegalArgumentException("a group whose name has commas stands in quotes, as"
-                        + " \"CN=ops,OU=groups,DC=company\"=admin, and not "
-                        + entry.group().strip());
+                throw new IllegalArgumentException(
+                        "a group name that contains commas must be quoted, as in \"CN=ops,OU=groups,DC=company\"=admin, but"
+                                + " found " + entry.group().strip());
             }
             roles.computeIfAbsent(group, name -> new LinkedHashSet<>()).add(entry.group(3));
         }

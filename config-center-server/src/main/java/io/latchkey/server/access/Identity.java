@@ -11,7 +11,7 @@ public record Identity(Kind kind, String name) {
     public enum Kind {
         /**
          * There are no users. Then everybody who reaches the server may do everything, except what needs the
-         * administrator's key.
+         * admin key.
          */
         ANYBODY,
         /** Nobody has signed in, though there are users. */
@@ -42,7 +42,7 @@ public record Identity(Kind kind, String name) {
             case NOBODY -> "nobody";
             case USER -> name;
             case TOKEN -> "token " + name;
-            case ADMIN_KEY -> "administrator's key";
+            case ADMIN_KEY -> "admin key";
         };
     }
 }

@@ -55,20 +55,20 @@ record Issuers(Set<String> names, boolean several) {
                 : same(said, address);
         boolean strange = !itself && !(isMicrosofts(said) && isMicrosofts(address));
         if (strange && several) {
-            throw OidcProvider.Refused.setUpWrongly(
-                    "the provider at " + address + " calls itself " + said + ": set http.oidcIssuer to " + said);
+            throw OidcProvider.Refused.setUpWrongly("the identity provider at " + address + " reports the issuer "
+                    + said + "; set http.oidcIssuer to " + said);
         } else if (strange) {
             log.warn(
-                    "the provider at {} (http.oidcIssuer) calls itself {}, by which its tokens are checked; if you can, set"
-                            + " http.oidcIssuer to that",
+                    "the identity provider at {} (http.oidcIssuer) reports the issuer {}, which is used to validate its"
+                            + " tokens; set http.oidcIssuer to that value if possible",
                     address,
                     said);
         }
         if (several && tenants.isEmpty()) {
-            throw OidcProvider.Refused.setUpWrongly(
-                    address + " lets people of any company in: set http.oidcIssuer to the address of your own, as"
-                            + " https://login.microsoftonline.com/TENANT-ID/v2.0, or http.oidcTenants to the ids of those"
-                            + " that may come in");
+            throw OidcProvider.Refused.setUpWrongly(address
+                    + " is a multi-tenant issuer that accepts users of any organization; set http.oidcIssuer to your"
+                    + " tenant, such as https://login.microsoftonline.com/TENANT-ID/v2.0, or list the allowed tenant IDs"
+                    + " in http.oidcTenants");
         }
         return several
                 ? new Issuers(

@@ -89,7 +89,7 @@ public final class OidcProvider {
         }
 
         static Refused beginAgain(String message) {
-            return new Refused(Kind.BEGIN_AGAIN, message + ": begin again", null);
+            return new Refused(Kind.BEGIN_AGAIN, message + "; sign in again", null);
         }
 
         /** @param person who has no role any more; null if the provider has not told it for sure */
@@ -102,8 +102,8 @@ public final class OidcProvider {
         }
 
         static Refused unreachable(String message, @Nullable Throwable cause) {
-            String others = "; a name and a password, or a token, still work";
-            return new Refused(Kind.UNREACHABLE, "the provider can't be reached: " + message + others, cause);
+            String others = "; passwords and access tokens still work";
+            return new Refused(Kind.UNREACHABLE, "cannot reach the identity provider: " + message + others, cause);
         }
 
         public Kind kind() {
@@ -147,7 +147,8 @@ public final class OidcProvider {
         JsonObject answer = exchange.tokens(provider.http(), provider.description(), code, begun.verifier());
         String token = answer.getValue("id_token") instanceof String text ? text : "";
         if (token.isEmpty()) {
-            throw Refused.setUpWrongly("the provider sends no id_token: http.oidcScopes has to contain openid");
+            throw Refused.setUpWrongly(
+                    "the identity provider returned no id_token; http.oidcScopes must contain openid");
         }
         Map<String, Object> identity = provider.tokens().identity(token, config.clientId(), begun.nonce());
         String access = answer.getValue("access_token") instanceof String text ? text : null;
@@ -159,7 +160,7 @@ public final class OidcProvider {
     private SignInState begun(String cookie, String state, long nowMs) throws Refused {
         SignInState begun = SignInState.open(cookie, config.clientSecret(), nowMs);
         if (begun == null || !begun.state().equals(state)) {
-            throw Refused.beginAgain("this sign-in was not begun in this browser, or too long ago");
+            throw Refused.beginAgain("this sign-in has expired or was started in another browser");
         }
         return begun;
     }
@@ -199,11 +200,11 @@ public final class OidcProvider {
         String place = config.issuer().replaceAll("/$", "") + "/.well-known/openid-configuration";
         ProviderClient.Answer answer = http.ask(ProviderClient.to(place));
         if (answer.status() >= 500) {
-            throw Refused.unreachable(place + " answers with status " + answer.status(), null);
+            throw Refused.unreachable(place + " returned status " + answer.status(), null);
         }
         if (!answer.isOk()) {
-            throw Refused.setUpWrongly("the provider has nothing at " + place + " (" + answer.error()
-                    + "): http.oidcIssuer has to be its address as it writes that itself");
+            throw Refused.setUpWrongly("no OpenID Connect metadata found at " + place + " (" + answer.error()
+                    + "); http.oidcIssuer must match the provider's issuer URL exactly");
         }
         return ProviderDescription.of(
                 answer.json(), config.issuer(), config.people().tenants());
@@ -221,12 +222,12 @@ public final class OidcProvider {
         } catch (Refused refused) {
             return refused;
         }
-        String words = "the provider says: " + ProviderClient.words(error, description);
+        String words = "the identity provider returned an error: " + ProviderClient.words(error, description);
         return switch (error) {
             case "access_denied", "login_required", "interaction_required", "consent_required" ->
                 new Refused(Refused.Kind.DECLINED, words, null);
             case "temporarily_unavailable", "server_error" -> new Refused(Refused.Kind.UNREACHABLE, words, null);
-            case "invalid_scope" -> Refused.setUpWrongly(words + "; http.oidcScopes sets what it is asked for");
+            case "invalid_scope" -> Refused.setUpWrongly(words + "; check http.oidcScopes");
             default -> Refused.setUpWrongly(words);
         };
     }
@@ -264,7 +265,7 @@ public final class OidcProvider {
                     config.callback(),
                     "code_verifier",
                     verifier));
-            String error = "it takes none of client_secret_basic and client_secret_post";
+            String error = "it supports neither client_secret_basic nor client_secret_post";
             for (Proof proof : proofs(provider)) {
                 ProviderClient.Answer answer = http.ask(request(provider.token(), form, proof));
                 if (answer.isOk()) {
@@ -273,16 +274,14 @@ public final class OidcProvider {
                 }
                 error = answer.error();
                 if (error.startsWith("invalid_grant")) {
-                    throw OidcProvider.Refused.beginAgain(
-                            "the provider does not take the code any more (" + error + ")");
+                    throw OidcProvider.Refused.beginAgain("the authorization code is no longer valid (" + error + ")");
                 }
                 if (answer.status() != 401 && !error.startsWith("invalid_client")) {
                     break;
                 }
             }
-            throw OidcProvider.Refused.setUpWrongly(
-                    "the provider refuses these servers: " + error
-                            + ". Compare http.oidcClientId, http.oidcClientSecretFile and http.url with what is registered there");
+            throw OidcProvider.Refused.setUpWrongly("the identity provider rejected this client: " + error
+                    + ". Check that http.oidcClientId, http.oidcClientSecretFile and http.url match the registration");
         }
 
         private List<Proof> proofs(ProviderDescription provider) {

@@ -89,7 +89,7 @@ public final class OverdueSignIns {
                     ending = false;
                     if (done.failed()) {
                         log.warn(
-                                "tokens that have expired could not be ended, and will be soon: {}",
+                                "cannot revoke expired tokens; will retry: {}",
                                 done.cause().toString());
                     }
                 });
@@ -143,8 +143,8 @@ public final class OverdueSignIns {
             } else if (!doubts) {
                 doubts = true;
                 doubtsSinceMs = elapsedMs;
-                String what = "the clock of this server has jumped by " + TimeUnit.MILLISECONDS.toSeconds(jumpMs)
-                        + " s: tokens end by the time of before for a day; put the clock right if it is wrong now";
+                String what = "this server's clock jumped by " + TimeUnit.MILLISECONDS.toSeconds(jumpMs)
+                        + " s; token expiry ignores the jump for one day. Correct the clock if it is wrong";
                 attention.lasts(TROUBLE, what);
                 log.warn("{}", what);
             } else if (elapsedMs - doubtsSinceMs >= DOUBTED_MS) {

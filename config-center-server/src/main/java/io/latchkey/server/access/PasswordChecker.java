@@ -168,7 +168,7 @@ public final class PasswordChecker {
     public Future<String> make(String password) {
         return work(() -> PasswordHash.make(password, rounds, random)).map(hash -> {
             if (hash == null) {
-                throw AccessRefusal.conflict("too many passwords are under way: try again in a moment");
+                throw AccessRefusal.conflict("too many password checks are in progress; retry shortly");
             }
             return hash;
         });

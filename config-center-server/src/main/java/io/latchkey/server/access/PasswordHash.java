@@ -17,7 +17,7 @@ public final class PasswordHash {
     public static final int ROUNDS = 600_000;
 
     /** Tells what is right when {@link #isPassword} says no. */
-    public static final String PASSWORD = "a password has 8 to 1000 characters";
+    public static final String PASSWORD = "a password must have 8 to 1000 characters";
 
     private static final String SCHEME = "pbkdf2-sha256";
     private static final int SALT_BYTES = 16;
@@ -57,7 +57,7 @@ public final class PasswordHash {
     static boolean fits(String password, String stored, int roundsInAll, Hashing hashing) {
         String[] parts = stored.split(":", -1);
         if (parts.length != 4 || !parts[0].equals(SCHEME)) {
-            throw new IllegalStateException("a password is stored in a way that this release does not know");
+            throw new IllegalStateException("a password hash uses a scheme that this version does not support");
         }
         int rounds = Integer.parseInt(parts[1]);
         byte[] salt = Base64.getDecoder().decode(parts[2]);

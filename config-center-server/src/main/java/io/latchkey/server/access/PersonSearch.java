@@ -48,8 +48,8 @@ record PersonSearch(
         }
         String name = name(claims);
         if (name == null) {
-            throw OidcProvider.Refused.setUpWrongly("the provider does not tell your name as '" + people.nameClaim()
-                    + "' (http.oidcNameClaim); it tells " + claims.names());
+            throw OidcProvider.Refused.setUpWrongly("the identity provider did not return the claim '"
+                    + people.nameClaim() + "' (http.oidcNameClaim); available claims: " + claims.names());
         }
         // the address stays the same for people who were here before; of several companies, each has its own people
         String of = provider.issuers().several() ? String.valueOf(identity.get("iss")) : issuer;
@@ -85,14 +85,15 @@ record PersonSearch(
     }
 
     private OidcProvider.Refused noRole(OidcProvider.Person person, List<String> groups, Claims claims) {
-        String why = person.name() + " is in no group that has a role here (http.oidcRoles): ";
+        String why = person.name() + " is not in any group that is mapped to a role (http.oidcRoles): ";
         return claims.find(people.groupsClaim()) == null
                 ? OidcProvider.Refused.noRole(
-                        why + "the provider does not tell your groups as '" + people.groupsClaim()
-                                + "' (http.oidcGroupsClaim); it tells " + claims.names(),
+                        why + "the identity provider did not return the claim '" + people.groupsClaim()
+                                + "' (http.oidcGroupsClaim); available claims: " + claims.names(),
                         null)
                 : OidcProvider.Refused.noRole(
-                        why + "the provider names " + (groups.size() > 20 ? groups.size() + " groups" : groups),
+                        why + "the identity provider returned "
+                                + (groups.size() > 20 ? groups.size() + " groups" : groups),
                         person);
     }
 
@@ -153,11 +154,10 @@ record PersonSearch(
                     .POST(BodyPublishers.ofString("{\"securityEnabledOnly\":false}")));
             if (!answer.isOk()) {
                 throw OidcProvider.Refused.setUpWrongly(
-                        "you are in more groups than fit into a token, and the provider does"
-                                + " not list them here (" + answer.error()
-                                + "): let it name only groups that are assigned to this"
-                                + " application, or allow the application User.Read and set http.oidcScopes to"
-                                + " \"openid profile email User.Read\"");
+                        "your groups do not fit into the ID token, and the identity provider did not list them ("
+                                + answer.error()
+                                + "); emit only the groups assigned to this application, or grant the application User.Read and set"
+                                + " http.oidcScopes to \"openid profile email User.Read\"");
             }
             Object groups = answer.json().getValue("value");
             return Map.of(groupsClaim, groups instanceof JsonArray all ? all.getList() : List.of());

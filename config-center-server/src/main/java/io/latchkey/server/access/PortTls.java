@@ -39,7 +39,7 @@ public final class PortTls {
 
     private final Config config;
     private final ReloadedKey keys;
-    private static final String REPLACE = ": put a new one in its place, which is read without a restart";
+    private static final String REPLACE = "; replace the file, which is reloaded without a restart";
 
     private final @Nullable TrustedAuthorities trust;
     private final SSLContext context;
@@ -102,15 +102,15 @@ public final class PortTls {
         unused = null;
         if (hasChanged(keys::refresh)) {
             log.info(
-                    "{} has changed: new connections see the certificate that ends {}",
+                    "reloaded {}; new connections use the certificate that expires at {}",
                     config.certificate(),
                     expires());
         }
         if (trust != null && hasChanged(trust::refresh)) {
-            log.info("{} has changed: clients need a certificate of its authorities now", config.authorities());
+            log.info("reloaded {}; client certificates must now be signed by one of its CAs", config.authorities());
         }
         if (trust != null && hasChanged(trust::refreshRevoked)) {
-            log.info("{} has changed: what it lists as revoked is refused from now on", config.revoked());
+            log.info("reloaded {}; certificates that it revokes are now rejected", config.revoked());
         }
         warn();
     }
@@ -123,8 +123,8 @@ public final class PortTls {
         try {
             return files.refresh();
         } catch (IOException e) {
-            unused = "a changed file can't be used, and what was read before stays in use: " + e.getMessage()
-                    + ". Correct it; it is read again without a restart";
+            unused = "cannot load a changed TLS file, so the previous one stays in use: " + e.getMessage()
+                    + ". Correct the file, which is reloaded without a restart";
             return false;
         }
     }
@@ -157,21 +157,21 @@ public final class PortTls {
         }
         Instant last = trust.expires();
         return soon.isAfter(last)
-                ? "the last authority in " + config.authorities() + ends(last, now) + REPLACE
+                ? "the last CA certificate in " + config.authorities() + ends(last, now) + REPLACE
                 : trust.overdueList(now);
     }
 
     /** The same reason for a connection that failed, with the file that has the certificate it speaks of. */
     public String explain(String why) {
         return why.contains(HandshakeTrouble.SHOWN_TO_IT)
-                ? why + "; that is in " + config.certificate().file()
+                ? why + "; that certificate is in " + config.certificate().file()
                         + ends(expires(), Instant.ofEpochMilli(WallClock.nowMs()))
                                 .replaceFirst(" ", ", which ")
                 : why;
     }
 
     private static String ends(Instant when, Instant now) {
-        return (when.isAfter(now) ? " ends " : " has ended ") + when;
+        return (when.isAfter(now) ? " expires at " : " expired at ") + when;
     }
 
     /**

@@ -16,7 +16,7 @@ public record Proof(Identity who, Means means, String detail) {
         TOKEN,
         /** The cookie of a browser. */
         SESSION,
-        /** A certificate, the administrator's key, or nothing. */
+        /** A certificate, the admin key, or nothing. */
         OTHER
     }
 
@@ -44,19 +44,19 @@ public record Proof(Identity who, Means means, String detail) {
         Token token = means == Means.TOKEN ? rights.token(detail) : null;
         User user = who.kind() == Identity.Kind.USER ? rights.user(who.name()) : null;
         if (means == Means.TOKEN && token == null) {
-            return "your token was revoked: ask for a new one";
+            return "the access token was revoked; request a new one";
         } else if (token != null && token.ended()) {
-            return "your token has expired: ask for a new one";
+            return "the access token has expired; request a new one";
         } else if (who.kind() == Identity.Kind.USER && (user == null || user.disabled())) {
-            return "your user was removed or disabled: ask an administrator";
+            return "your user was deleted or disabled; contact an administrator";
         } else if (user != null && detail.indexOf(' ') >= 0 && !detail.startsWith(mark(user))) {
-            return "an administrator has signed you out: sign in again";
+            return "an administrator signed you out; sign in again";
         } else if (means == Means.PASSWORD && user != null && !detail.equals(mark(user) + user.password())) {
-            return "your password has changed: sign in again";
+            return "your password has changed; sign in again";
         } else if (means == Means.SESSION && !AccessTree.hasSession(tree, detail, rights)) {
-            return "your sign-in has ended: sign in again";
+            return "your login has expired; sign in again";
         }
-        return rights.isKnown(who) ? null : "there are users now: sign in";
+        return rights.isKnown(who) ? null : "authentication is now required; sign in";
     }
 
     /** Leaves out the detail, which may be a stored password. */

@@ -39,7 +39,7 @@ final class ProviderClient implements ResourceRetriever {
             try {
                 return new JsonObject(body);
             } catch (DecodeException e) {
-                throw OidcProvider.Refused.setUpWrongly("the provider answers with something that is no JSON");
+                throw OidcProvider.Refused.setUpWrongly("the identity provider's response is not valid JSON");
             }
         }
 
@@ -74,7 +74,7 @@ final class ProviderClient implements ResourceRetriever {
         try {
             return HttpRequest.newBuilder(URI.create(address));
         } catch (IllegalArgumentException e) {
-            throw OidcProvider.Refused.setUpWrongly("'" + address + "' is no address of a provider");
+            throw OidcProvider.Refused.setUpWrongly("invalid identity provider URL '" + address + "'");
         }
     }
 
@@ -84,11 +84,11 @@ final class ProviderClient implements ResourceRetriever {
             return send(request);
         } catch (SSLException e) {
             throw OidcProvider.Refused.unreachable(
-                    "no connection by TLS to " + address.getHost() + ": " + HandshakeTrouble.why(e)
-                            + "; http.oidcAuthority names who signs its certificates",
+                    "TLS handshake with " + address.getHost() + " failed: " + HandshakeTrouble.why(e)
+                            + "; set http.oidcAuthority to the CA that signed its certificate",
                     e);
         } catch (IOException e) {
-            throw OidcProvider.Refused.unreachable(address.getHost() + " does not answer: " + reason(e), e);
+            throw OidcProvider.Refused.unreachable(address.getHost() + " is not responding: " + reason(e), e);
         }
     }
 
@@ -103,7 +103,7 @@ final class ProviderClient implements ResourceRetriever {
             try (InputStream body = answer.body()) {
                 byte[] bytes = body.readNBytes(BYTES_MAX + 1);
                 if (bytes.length > BYTES_MAX) {
-                    throw new IOException("its answer is longer than " + (BYTES_MAX >> 20) + " MiB");
+                    throw new IOException("the response exceeds " + (BYTES_MAX >> 20) + " MiB");
                 }
                 return new Answer(answer.statusCode(), new String(bytes, StandardCharsets.UTF_8));
             }
@@ -118,7 +118,7 @@ final class ProviderClient implements ResourceRetriever {
     public Resource retrieveResource(URL url) throws IOException {
         Answer answer = send(HttpRequest.newBuilder(URI.create(url.toString())));
         if (!answer.isOk()) {
-            throw new IOException(url + " answers with status " + answer.status());
+            throw new IOException(url + " returned status " + answer.status());
         }
         return new Resource(answer.body(), "application/json");
     }

@@ -41,8 +41,8 @@ record ProviderDescription(
         String token = text(said, "token_endpoint");
         String keys = text(said, "jwks_uri");
         if (authorization == null || token == null || keys == null) {
-            throw OidcProvider.Refused.setUpWrongly("what " + address + " tells of itself (http.oidcIssuer) has no"
-                    + " authorization_endpoint, token_endpoint or jwks_uri");
+            throw OidcProvider.Refused.setUpWrongly("the OpenID Connect metadata of " + address
+                    + " (http.oidcIssuer) lacks authorization_endpoint, token_endpoint or jwks_uri");
         }
         return new ProviderDescription(
                 issuers,

@@ -49,7 +49,7 @@ final class ProviderTokens {
                     .retrying(true)
                     .build();
         } catch (MalformedURLException | IllegalArgumentException e) {
-            throw OidcProvider.Refused.setUpWrongly("'" + provider.keys() + "' is no address of a provider's keys");
+            throw OidcProvider.Refused.setUpWrongly("invalid jwks_uri '" + provider.keys() + "'");
         }
     }
 
@@ -60,7 +60,8 @@ final class ProviderTokens {
             return claims(
                     token, IDENTITY, new DefaultJWTClaimsVerifier<>(clientId, exact, Set.of("sub", "exp", "iat")));
         } catch (ParseException | BadJOSEException | JOSEException e) {
-            throw OidcProvider.Refused.setUpWrongly("the provider's token is not to be believed: " + e.getMessage());
+            throw OidcProvider.Refused.setUpWrongly(
+                    "the identity provider's token failed validation: " + e.getMessage());
         }
     }
 
@@ -85,7 +86,7 @@ final class ProviderTokens {
         processor.setJWTClaimsSetVerifier(verifier);
         JWTClaimsSet claims = processor.process(token, null);
         if (claims.getIssuer() == null || !issuers.names().contains(claims.getIssuer())) {
-            throw new BadJWTException("it is of " + claims.getIssuer() + ", not of " + issuers.names());
+            throw new BadJWTException("the issuer is " + claims.getIssuer() + ", expected " + issuers.names());
         }
         return claims.getClaims();
     }

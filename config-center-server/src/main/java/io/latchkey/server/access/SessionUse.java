@@ -43,7 +43,7 @@ public final class SessionUse {
         if (use != null) {
             view.submit(Submission.ofServer(use))
                     .onFailure(e ->
-                            log.debug("the use of a sign-in was not told; the next request does: {}", e.toString()));
+                            log.debug("cannot record login activity; the next request will retry: {}", e.toString()));
         }
     }
 }

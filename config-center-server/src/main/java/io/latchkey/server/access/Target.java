@@ -217,8 +217,8 @@ public record Target(Kind kind, String name) {
         }
         int colon = text.indexOf(':');
         if (colon > 0 && !text.substring(0, colon).contains("/")) {
-            throw new IllegalArgumentException("'" + text.substring(0, colon)
-                    + "' is none of config, lock, election, path; a name may stand alone");
+            throw new IllegalArgumentException("the resource type must be config, lock, election or path, but is '"
+                    + text.substring(0, colon) + "'; a name without a type is also allowed");
         }
         return new Target(verb == Verb.LOCK ? Kind.LOCK : Kind.CONFIG, text);
     }

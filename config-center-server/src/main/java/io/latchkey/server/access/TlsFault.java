@@ -10,7 +10,7 @@ public final class TlsFault {
 
     /** For a log. Netty repeats bytes that are no TLS, and these may be a request with a password. */
     public static String text(Throwable failure) {
-        return isNoTls(failure) ? "what comes is no TLS" : HandshakeTrouble.why(failure);
+        return isNoTls(failure) ? "the peer is not using TLS" : HandshakeTrouble.why(failure);
     }
 
     /** The same with what to do about it, where one of these two is the reason, and no other. */

@@ -53,7 +53,7 @@ public final class TokenUses {
                 .perform(Provenance.SERVER, change -> change.noteUses(noted))
                 .onFailure(e -> {
                     changed.set(true);
-                    log.debug("the use of tokens was not noted, and will be soon: {}", e.toString());
+                    log.debug("cannot record token usage; will retry: {}", e.toString());
                 });
     }
 

@@ -137,7 +137,7 @@ final class TrustedAuthorities extends X509ExtendedTrustManager {
         } catch (GeneralSecurityException e) {
             throw new IOException(file + ": " + e.getMessage(), e);
         }
-        throw new IOException(file + " has no certificate that could be trusted");
+        throw new IOException(file + " contains no trusted certificate");
     }
 
     @Override
@@ -205,13 +205,12 @@ final class TrustedAuthorities extends X509ExtendedTrustManager {
             for (Path file : files(place)) {
                 bytes += Files.size(file);
                 if (bytes > BYTES_MAX) {
-                    throw new IOException(
-                            place + ": lists of revoked certificates have " + (BYTES_MAX >> 20) + " MiB at most");
+                    throw new IOException(place + ": the CRLs exceed the limit of " + (BYTES_MAX >> 20) + " MiB");
                 }
                 contents.put(file, Files.readAllBytes(file));
             }
             if (contents.isEmpty()) {
-                throw new IOException(place + " has no file with a list of revoked certificates");
+                throw new IOException(place + " contains no CRL file");
             }
             return contents;
         }
@@ -242,7 +241,7 @@ final class TrustedAuthorities extends X509ExtendedTrustManager {
                 for (X509CRL list : read(file.getKey(), file.getValue())) {
                     SignedList signed = new SignedList(file.getKey(), list);
                     if (signed.isOfOneOf(authorities) && !signed.isSignedByOneOf(authorities)) {
-                        throw new IOException(signed + " is not signed by that authority");
+                        throw new IOException(signed + " is not signed by that CA");
                     }
                     lists.add(signed);
                 }
@@ -257,11 +256,10 @@ final class TrustedAuthorities extends X509ExtendedTrustManager {
                         CertificateFactory.getInstance("X.509").generateCRLs(new ByteArrayInputStream(bytes));
                 found.forEach(list -> lists.add((X509CRL) list));
             } catch (GeneralSecurityException e) {
-                throw new IOException(
-                        file + " can't be read as a list of revoked certificates (CRL): " + e.getMessage(), e);
+                throw new IOException("cannot read the CRL " + file + ": " + e.getMessage(), e);
             }
             if (lists.isEmpty()) {
-                throw new IOException(file + " has no list of revoked certificates (CRL), in PEM or DER");
+                throw new IOException(file + " contains no CRL in PEM or DER format");
             }
             return lists;
         }
@@ -284,10 +282,10 @@ final class TrustedAuthorities extends X509ExtendedTrustManager {
                 X509Certificate shown, SignedList list, X509Certificate[] chain, X509Certificate[] authorities)
                 throws CertificateException {
             if (!list.isSignedByOneOf(authorities) && !list.isSignedByOneOf(chain)) {
-                throw new CertificateException(list + " is not signed by that authority");
+                throw new CertificateException(list + " is not signed by that CA");
             } else if (list.crl.isRevoked(shown)) {
                 throw new CertificateException("the certificate of " + shown.getSubjectX500Principal()
-                        + " with the serial number " + shown.getSerialNumber().toString(16) + " is revoked");
+                        + " with serial number " + shown.getSerialNumber().toString(16) + " is revoked");
             }
         }
 
@@ -304,9 +302,9 @@ final class TrustedAuthorities extends X509ExtendedTrustManager {
                 X500Principal signer = shown.getIssuerX500Principal();
                 if (!List.of(authorities).contains(shown)
                         && lists.stream().noneMatch(list -> list.isOf(signer) && !list.isOverdue(now))) {
-                    throw new CertificateException("nobody can tell whether the certificate of "
-                            + shown.getSubjectX500Principal() + " was revoked: " + place + " has no current list of "
-                            + signer);
+                    throw new CertificateException(
+                            "cannot determine whether the certificate of " + shown.getSubjectX500Principal()
+                                    + " is revoked: " + place + " has no current CRL from " + signer);
                 }
             }
         }
@@ -316,7 +314,7 @@ final class TrustedAuthorities extends X509ExtendedTrustManager {
         String overdue(Instant now) {
             for (SignedList list : lists) {
                 if (list.isOverdue(now)) {
-                    return list + " should have been replaced "
+                    return list + " was due for an update at "
                             + list.crl.getNextUpdate().toInstant();
                 }
             }
@@ -376,7 +374,7 @@ final class TrustedAuthorities extends X509ExtendedTrustManager {
 
             @Override
             public String toString() {
-                return "the list of " + crl.getIssuerX500Principal() + " in " + file;
+                return "the CRL of " + crl.getIssuerX500Principal() + " in " + file;
             }
         }
     }

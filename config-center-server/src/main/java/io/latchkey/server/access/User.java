@@ -23,7 +23,8 @@ public record User(
         int signedOut,
         @Nullable ProviderPerson person) {
     /** Tells what is right when {@link #isName} says no. */
-    public static final String NAME = "a name has 1 to 100 letters, digits and . _ @ + -, the first a letter or digit";
+    public static final String NAME =
+            "a name must have 1 to 100 letters, digits or . _ @ + -, and start with a letter or digit";
 
     private static final Pattern NAMES = Pattern.compile("[\\p{L}\\p{N}][\\p{L}\\p{N}._@+-]*");
 

@@ -42,7 +42,7 @@ public enum UserName {
                 return name;
             }
         }
-        throw new IllegalArgumentException("'" + word + "' is no name in a certificate");
+        throw new IllegalArgumentException("'" + word + "' is not a supported certificate name field");
     }
 
     /** All names of this kind in the certificate. */

@@ -29,6 +29,6 @@ public enum Verb {
                 return verb;
             }
         }
-        throw new IllegalArgumentException("'" + word + "' is none of read, write, lock, administer");
+        throw new IllegalArgumentException("the action must be read, write, lock or administer, but is '" + word + "'");
     }
 }

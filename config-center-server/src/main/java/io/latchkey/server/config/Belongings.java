@@ -55,7 +55,7 @@ public sealed interface Belongings extends ConfigWrite {
             if (bytes > ReleaseWrite.BYTES_MAX) {
                 throw new ConfigRefusal(
                         Why.TOO_LARGE,
-                        "the drafts and gray releases of the namespace are more than fits into one step: discard or"
+                        "the drafts and gray releases of the namespace exceed the size of one transaction; discard or"
                                 + " publish some of them first");
             }
             copyBelow(node, to);
@@ -116,7 +116,7 @@ public sealed interface Belongings extends ConfigWrite {
             DataTree tree = center.tree();
             ZNode top = center.namespaceNode(namespace);
             if (top == null) {
-                throw new ConfigRefusal(Why.NO_NAMESPACE, "there is no namespace '" + namespace + "'");
+                throw new ConfigRefusal(Why.NO_NAMESPACE, "namespace '" + namespace + "' not found");
             }
             List<Request> steps = new ArrayList<>();
             Move move = new Move(steps);

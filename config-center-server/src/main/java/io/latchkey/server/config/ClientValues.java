@@ -95,7 +95,7 @@ public final class ClientValues {
         // the parser's own words may name parts of the value, and this goes into the log
         return finding == null
                 ? null
-                : key.namespace() + "/" + key.key() + " is not what its key says, "
+                : key.namespace() + "/" + key.key() + " does not match its declared format "
                         + finding.format().title() + ": " + finding.fault().place();
     }
 
@@ -150,9 +150,9 @@ public final class ClientValues {
             }
             log.warn(
                     "format",
-                    "refused a change of " + key.namespace() + "/" + key.key()
-                            + " by a client whose server has not looked at the value: it lags, or is of"
-                            + " an earlier release, and the client may try again");
+                    "rejected a write to " + key.namespace() + "/" + key.key()
+                            + " because the client's server did not validate the value; that server is lagging or runs an earlier"
+                            + " version, and the client can retry");
             return ErrorCode.NO_AUTH;
         }
     }

@@ -74,7 +74,7 @@ public final class ConfigRefusal extends RuntimeException {
         int more = conflicts.size() - NAMED;
         return new ConfigRefusal(
                 Why.CHANGED_SINCE,
-                "others have changed " + names + (more > 0 ? " and " + more + " more" : "") + "; nothing was changed: "
+                "concurrent update of " + names + (more > 0 ? " and " + more + " more" : "") + "; nothing was changed. "
                         + what,
                 0,
                 conflicts,
@@ -91,7 +91,7 @@ public final class ConfigRefusal extends RuntimeException {
         return new ConfigRefusal(
                 Why.MALFORMED,
                 sentences + (more > 0 ? "and " + more + " more; " : "")
-                        + "nothing was changed: correct it, or publish it all the same by --force (HTTP: Latchkey-Check: warn)",
+                        + "nothing was changed. Correct the value, or skip validation with --force (HTTP: Latchkey-Check: warn)",
                 0,
                 List.of(),
                 findings);

@@ -58,8 +58,8 @@ public record ConfigTree(DataTree tree) {
         if (!hasNamespace(namespace)) {
             throw new ConfigRefusal(
                     ConfigRefusal.Why.NO_NAMESPACE,
-                    "there is no namespace '" + namespace
-                            + "': choose one that exists; publishing a key to it would make it");
+                    "namespace '" + namespace
+                            + "' not found; choose an existing namespace, or create it by publishing a key");
         }
     }
 
@@ -145,8 +145,8 @@ public record ConfigTree(DataTree tree) {
         if (seen >= 0 && seen != now) {
             throw new ConfigRefusal(
                     ConfigRefusal.Why.CHANGED_SINCE,
-                    "somebody else has changed " + what + " since you looked at it (now version " + now
-                            + "); nothing was changed: look again, and decide");
+                    "concurrent update of " + what + " (now version " + now
+                            + "); nothing was changed. Review the current state and retry");
         }
     }
 

@@ -64,14 +64,14 @@ public interface ConfigWrite {
                 throw new ConfigRefusal(
                         Why.NO_SUCH_VERSION,
                         "version " + version + " of key '" + key.key()
-                                + "' does not exist, or is not kept any more; the key's history lists what there is");
+                                + "' does not exist or is no longer retained; see the key's history for the available versions");
             }
             byte[] value = stored.value();
             if (value == null) {
                 throw new ConfigRefusal(
                         Why.VERSION_HAS_NO_VALUE,
                         "version " + version + " of key '" + key.key()
-                                + "' is a deletion and has no value: choose a version with one, or delete the key");
+                                + "' is a deletion and has no value; choose another version, or delete the key");
             }
             return new Edit(key, value, condition).plan(center);
         }
@@ -83,7 +83,7 @@ public interface ConfigWrite {
         public Plan plan(ConfigTree center) {
             if (center.hasNamespace(name)) {
                 if (mustBeNew) {
-                    throw new ConfigRefusal(Why.NAMESPACE_EXISTS, "namespace '" + name + "' exists already");
+                    throw new ConfigRefusal(Why.NAMESPACE_EXISTS, "namespace '" + name + "' already exists");
                 }
                 return new Plan(List.of());
             }
@@ -140,8 +140,8 @@ public interface ConfigWrite {
                     ConfigKey key = ConfigKey.at(below);
                     throw new ConfigRefusal(
                             Why.NAMESPACE_NOT_EMPTY,
-                            "namespace '" + name + "' still has the key '" + (key == null ? child : key.key())
-                                    + "': delete its keys first");
+                            "namespace '" + name + "' is not empty (it contains key '"
+                                    + (key == null ? child : key.key()) + "'); delete its keys first");
                 }
                 collect(childNode, below, paths);
             }
@@ -187,18 +187,17 @@ public interface ConfigWrite {
         /** What was expected, for people. */
         String expected() {
             return switch (kind) {
-                case NONE -> "anything was expected";
-                case ABSENT -> "it was expected not to exist";
-                case PRESENT -> "it was expected to exist";
+                case NONE -> "no condition was set";
+                case ABSENT -> "the request requires that it does not exist";
+                case PRESENT -> "the request requires that it exists";
                 case VERSION ->
                     versions.isEmpty()
-                            ? "a version was expected that no key has"
-                            : "version "
+                            ? "the request requires an invalid version"
+                            : "the request requires version "
                                     + versions.stream()
                                             .sorted()
                                             .map(String::valueOf)
-                                            .collect(Collectors.joining(" or "))
-                                    + " was expected";
+                                            .collect(Collectors.joining(" or "));
             };
         }
 

@@ -83,7 +83,7 @@ public record ConfigWriter(LoopView view) {
                 } else if (round >= ROUNDS_MAX) {
                     return Future.failedFuture(new ConfigRefusal(
                             Why.TOO_CONTENDED,
-                            "others changed the same key " + ROUNDS_MAX + " times meanwhile: try again"));
+                            "the write conflicted with concurrent updates " + ROUNDS_MAX + " times; retry"));
                 }
                 return attempt(after, round + 1);
             });
@@ -93,20 +93,20 @@ public record ConfigWriter(LoopView view) {
     private static ConfigRefusal reviewNeeded() {
         return new ConfigRefusal(
                 Why.REVIEW_NEEDED,
-                "values of this namespace change by approved drafts only; nothing was changed: save a draft, let somebody "
-                        + "else approve it, and publish it, or override the review if you may administer the namespace");
+                "this namespace requires review; nothing was changed. Save a draft, have another user approve it,"
+                        + " and publish it. Users with administer permission can bypass review");
     }
 
     private static String refusal(ErrorCode error) {
         if (error == ErrorCode.BAD_ARGUMENTS) {
-            return "the change is longer than a transaction may be: make it in several steps";
+            return "the change exceeds the maximum transaction size; split it into several requests";
         }
         return error == ErrorCode.QUOTA_EXCEEDED
-                ? "there is no room for the change: it would exceed the limit of the namespace (by default half of the data"
-                        + " limit, including history and drafts), a quota under /zookeeper/quota, or the data limit of the"
-                        + " cluster. Run 'latchkey memory' to see what uses the memory and 'latchkey memory free' to purge"
-                        + " history, or raise the limit ('latchkey namespace NS --bytes N', or -Xmx in jvm.options)"
-                : "the change was refused with " + error;
+                ? "the change would exceed the memory limit of the namespace (by default half of the data limit,"
+                        + " including history and drafts), a quota under /zookeeper/quota, or the data limit of the cluster."
+                        + " Run 'latchkey memory' to see what uses the memory and 'latchkey memory free' to purge history, or"
+                        + " raise the limit ('latchkey namespace NS --bytes N', or -Xmx in jvm.options)"
+                : "the change was rejected with " + error;
     }
 
     private static boolean isLostRace(ErrorCode error) {

@@ -28,7 +28,7 @@ public sealed interface DraftWrite extends ConfigWrite {
     private static Draft required(ConfigTree center, ConfigKey key) {
         Draft draft = new Drafts(center.tree(), key.namespace()).get(key);
         if (draft == null) {
-            throw new ConfigRefusal(Why.NO_KEY, "there is no draft for key '" + key.key() + "'");
+            throw new ConfigRefusal(Why.NO_KEY, "no draft found for key '" + key.key() + "'");
         }
         return draft;
     }
@@ -38,7 +38,7 @@ public sealed interface DraftWrite extends ConfigWrite {
         int version = present == null ? 0 : present.version();
         if (expected >= 0 && expected != version) {
             throw ConfigRefusal.changedSince(
-                    List.of(new Conflict(key.key(), version)), "this is about the draft, look at it again");
+                    List.of(new Conflict(key.key(), version)), "The draft was modified; review it again");
         }
     }
 
@@ -97,8 +97,8 @@ public sealed interface DraftWrite extends ConfigWrite {
             if (drafts.count() + more > DRAFTS_MAX || drafts.bytesBeside(key) + bytes > BYTES_MAX) {
                 throw new ConfigRefusal(
                         Why.TOO_LARGE,
-                        "a namespace has at most " + DRAFTS_MAX + " drafts with " + BYTES_MAX
-                                + " bytes together: publish or delete some first");
+                        "a namespace must not have more than " + DRAFTS_MAX + " drafts or " + BYTES_MAX
+                                + " bytes of drafts; publish or discard some first");
             }
         }
     }
@@ -144,12 +144,14 @@ public sealed interface DraftWrite extends ConfigWrite {
                 require(one.key(), draft, one.version());
                 if (persons.areSame(draft.person(), person)) {
                     String other = !draft.author().equals(draft.person())
-                            ? ", since " + draft.person() + " has made the token that wrote it"
-                            : draft.person().equals(person) ? "" : ", since " + draft.person() + " is you too";
+                            ? " (" + draft.person() + " created the token that wrote it)"
+                            : draft.person().equals(person)
+                                    ? ""
+                                    : " (" + draft.person() + " is the same person as you)";
                     throw new ConfigRefusal(
                             Why.REVIEW_NEEDED,
-                            "the draft for key '" + one.key().key() + "' is yours" + other
-                                    + ": somebody else has to approve it");
+                            "you cannot approve your own draft for key '"
+                                    + one.key().key() + "'" + other + "; another user must approve it");
                 }
                 String path = Drafts.approvalPath(one.key());
                 Draft approved = draft.approvedBy(person, persons, rights);
@@ -226,7 +228,7 @@ public sealed interface DraftWrite extends ConfigWrite {
             }
             if (!conflicts.isEmpty()) {
                 throw ConfigRefusal.changedSince(
-                        conflicts, "compare these drafts with what is live, and save them again");
+                        conflicts, "Compare these drafts with the published values and save them again");
             }
             return drafts;
         }
@@ -247,11 +249,10 @@ public sealed interface DraftWrite extends ConfigWrite {
             for (Draft draft : drafts) {
                 int more = draft.missing(rights);
                 String need = !draft.isByProgram(rights)
-                        ? "nobody has approved the drafts for %s as they are: let somebody else than their last author"
-                                + " do so"
+                        ? "the current drafts for %s are not approved; a user other than their last author must approve them"
                         : more > 1
-                                ? "the drafts for %s need the approval of two people: a program wrote them"
-                                : "the drafts for %s need another person's approval: a program wrote them";
+                                ? "the drafts for %s were written by a service account and require two approvals"
+                                : "the drafts for %s were written by a service account and require one more approval";
                 if (more > 0) {
                     keys.computeIfAbsent(need, any -> new ArrayList<>())
                             .add("'" + draft.key().key() + "'");
@@ -318,7 +319,7 @@ public sealed interface DraftWrite extends ConfigWrite {
             } else if (by.isEmpty()) {
                 throw new ConfigRefusal(
                         Why.REVIEW_NEEDED,
-                        "two people end reviews, each by asking for it: sign in by name, or override with a reason");
+                        "disabling review requires requests from two users; sign in as a user, or bypass review with a reason");
             }
             String before = now.endAskedBy();
             String key = Identity.ADMIN_KEY.toString(); // who has it may be either of them

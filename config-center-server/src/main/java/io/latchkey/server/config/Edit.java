@@ -90,7 +90,7 @@ public record Edit(ConfigKey key, byte @Nullable [] value, Condition condition) 
                 } else if (node.kind() == NodeKind.EPHEMERAL) {
                     throw new ConfigRefusal(
                             Why.PARENT_IS_EPHEMERAL,
-                            folder + " belongs to a session and can't have anything below it: choose another key");
+                            folder + " is an ephemeral znode and cannot have children; choose another key");
                 } else {
                     acl = node.acl();
                 }
@@ -104,7 +104,7 @@ public record Edit(ConfigKey key, byte @Nullable [] value, Condition condition) 
             if (present == null) {
                 throw new ConfigRefusal(
                         Why.NO_KEY,
-                        "there is no key '" + key.key() + "' in namespace '" + key.namespace()
+                        "key '" + key.key() + "' not found in namespace '" + key.namespace()
                                 + "'; nothing was deleted");
             }
             require(condition, key, present);
@@ -148,7 +148,7 @@ public record Edit(ConfigKey key, byte @Nullable [] value, Condition condition) 
                 return;
             }
             int version = present == null ? 0 : present.newest().version();
-            String is = present == null ? "does not exist" : "has version " + version;
+            String is = present == null ? "does not exist" : "is at version " + version;
             throw new ConfigRefusal(
                     Why.CONDITION_FAILED,
                     "key '" + key.key() + "' " + is + ", but " + condition.expected() + "; nothing was changed",

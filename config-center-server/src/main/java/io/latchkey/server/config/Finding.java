@@ -14,7 +14,7 @@ public record Finding(String key, ValueFormat format, SyntaxFault fault, boolean
             return "'" + key + "', " + fault.place() + ": " + fault.why();
         }
         boolean schema = fault.line() == 0;
-        return "'" + key + "' is " + (schema ? "not as its schema says: " : "no " + format.title() + ": ")
+        return "'" + key + "' " + (schema ? "does not match its schema: " : "is not valid " + format.title() + ": ")
                 + fault.place() + ": " + fault.why();
     }
 
@@ -56,7 +56,7 @@ public record Finding(String key, ValueFormat format, SyntaxFault fault, boolean
 
         /** Where, in words. */
         String place() {
-            return line > 0 ? "line " + line + ", column " + column : path.isEmpty() ? "the whole" : "at " + path;
+            return line > 0 ? "line " + line + ", column " + column : path.isEmpty() ? "document root" : "at " + path;
         }
     }
 }

@@ -17,7 +17,7 @@ public record HistoryLimits(int revisions, long bytes, int deletedKeys, long age
 
     public HistoryLimits {
         if (revisions < 1 || bytes < 1 || deletedKeys < 1) {
-            throw new IllegalArgumentException("at least one revision, byte and deleted key is kept");
+            throw new IllegalArgumentException("history limits must be at least 1");
         }
     }
 

@@ -126,7 +126,7 @@ public record NamespaceRoom(long bytesMax) {
         long max = memoryBytesMax(tree, namespace);
         return "namespace '" + namespace + "' uses " + bytes * 100 / max + " percent of its memory limit, " + bytes / MB
                 + " of " + max / MB + " MB including history and drafts: "
-                + (bytes < max ? "at 100 percent, writes" : "writes") + " that add data to it are refused. "
+                + (bytes < max ? "at 100 percent, writes" : "writes") + " that add data to it are rejected. "
                 + advice(namespace);
     }
 

@@ -77,7 +77,7 @@ public final class OldHistory {
             doubts = true;
             doubtsSinceNanos = nanos.getAsLong();
             log.warn(
-                    "the clock of this server has jumped by {} s: no history goes because of its age for a day",
+                    "the system clock jumped by {} s; age-based history cleanup is suspended for one day",
                     TimeUnit.MILLISECONDS.toSeconds(offsetNowMs - offsetMs));
         }
         offsetMs = offsetNowMs;
@@ -97,7 +97,7 @@ public final class OldHistory {
             deleting = false;
             if (done.failed()) {
                 log.warn(
-                        "history that is too old could not be deleted, and will be later: {}",
+                        "cannot delete expired history; will retry: {}",
                         done.cause().toString());
             }
         });

@@ -39,7 +39,7 @@ public final class Past {
         Releases releases = Releases.of(center.tree(), namespace);
         if (moment instanceof Moment.AtZxid at) {
             if (at.zxid() > center.tree().zxid()) {
-                throw new ConfigRefusal(Why.NO_SUCH_VERSION, "there is no transaction " + at.zxid() + " yet");
+                throw new ConfigRefusal(Why.NO_SUCH_VERSION, "transaction " + at.zxid() + " does not exist yet");
             }
             return new Past(center, namespace, at.zxid(), Long.MAX_VALUE, at.zxid());
         } else if (moment instanceof Moment.AtTime at) {
@@ -58,12 +58,12 @@ public final class Past {
         } else if (number < 1 || number > releases.newest()) {
             throw new ConfigRefusal(
                     Why.NO_SUCH_VERSION,
-                    "there is no release " + number + " of namespace '" + namespace + "'; the newest is "
+                    "release " + number + " of namespace '" + namespace + "' does not exist; the latest is "
                             + releases.newest());
         }
         throw new ConfigRefusal(
                 Why.HISTORY_GONE,
-                "release " + number + " of namespace '" + namespace + "' is not kept any more; the oldest is "
+                "release " + number + " of namespace '" + namespace + "' is no longer retained; the oldest is "
                         + releases.oldest());
     }
 
@@ -102,7 +102,7 @@ public final class Past {
      */
     public List<String> keys(BiConsumer<String, ConfigRefusal> lost) {
         if (forgetful) {
-            throw gone("keys that were deleted since");
+            throw gone("the retained deletions");
         }
         List<String> keys = new ArrayList<>();
         for (String key : known()) {
@@ -178,19 +178,20 @@ public final class Past {
         ZNode node = center.tree().node(key.path());
         if (node == null || node.data() == null) {
             if (forgetful) {
-                throw gone("keys that were deleted since");
+                throw gone("the retained deletions");
             }
             return ABSENT;
         } else if (node.mzxid() <= zxid && node.mtime() <= timeMs) {
             return NOW;
         }
-        throw gone("the present value of key '" + key.key() + "'");
+        throw gone("the current value of key '" + key.key() + "'");
     }
 
     private ConfigRefusal gone(String since) {
         return new ConfigRefusal(
                 Why.HISTORY_GONE,
-                "the history of namespace '" + namespace + "' does not reach back so far: it begins with " + since);
+                "the history of namespace '" + namespace + "' does not cover that point in time; it starts with "
+                        + since);
     }
 
     /** A moment in the past of a namespace, as people name it: by a release, a transaction, or the time. */
@@ -222,8 +223,8 @@ public final class Past {
                         .toEpochMilli());
             } catch (DateTimeException | ArithmeticException | NumberFormatException e) {
                 throw new IllegalArgumentException(
-                        "'" + text + "' is neither the number of a release, nor a zxid, nor a time like "
-                                + "2026-11-27T18:30:00Z or 2026-11-27T19:30:00+01:00",
+                        "'" + text + "' must be a release number, a zxid, or a time such as 2026-11-27T18:30:00Z or"
+                                + " 2026-11-27T19:30:00+01:00",
                         e);
             }
         }

@@ -93,7 +93,7 @@ public record Release(
             }
             json.writeEndObject();
         } catch (IOException e) {
-            throw new UncheckedIOException("a release could not be written to memory", e);
+            throw new UncheckedIOException("cannot encode a release", e);
         }
         return out.toByteArray();
     }
@@ -124,7 +124,8 @@ public record Release(
         JsonObject json = new JsonObject(Buffer.buffer(data));
         int format = json.getInteger("v", 0);
         if (format != FORMAT) {
-            throw new IllegalArgumentException("release of format " + format + ", this server knows " + FORMAT);
+            throw new IllegalArgumentException(
+                    "unsupported release format " + format + "; this server supports format " + FORMAT);
         }
         return new Release(
                 json.getInteger("number", 0),

@@ -23,7 +23,7 @@ public sealed interface ReleaseWrite extends ConfigWrite {
     /** Of a changed key, beside its value and its name: revision, release and audit record. */
     int BYTES_OF_KEY = 900;
 
-    String LOOK_AGAIN = "look at their present versions, and decide again";
+    String LOOK_AGAIN = "Review the current versions and retry";
 
     @Override
     default boolean isLong() {
@@ -53,8 +53,9 @@ public sealed interface ReleaseWrite extends ConfigWrite {
         } else if (bytes > BYTES_MAX) {
             throw new ConfigRefusal(
                     Why.TOO_LARGE,
-                    "a release of these " + edits.size() + " keys takes " + bytes + " bytes with its history, and "
-                            + BYTES_MAX + " fit into one: publish in several releases");
+                    "a release of these " + edits.size() + " keys requires " + bytes
+                            + " bytes including history, which exceeds the limit of " + BYTES_MAX
+                            + " bytes; split it into several releases");
         }
         return Edit.requests(center, edits);
     }
@@ -117,8 +118,8 @@ public sealed interface ReleaseWrite extends ConfigWrite {
                 throw new ConfigRefusal(
                         Why.HISTORY_GONE,
                         "release " + release + " changed " + undone.unnamed()
-                                + " more keys than it could name: restore " + "the namespace as it was at release "
-                                + (release - 1));
+                                + " more keys than its record lists, so it cannot be undone; restore the namespace to release "
+                                + (release - 1) + " instead");
             }
             List<Conflict> conflicts = new ArrayList<>(0);
             List<Edit> edits = new ArrayList<>();
@@ -137,7 +138,7 @@ public sealed interface ReleaseWrite extends ConfigWrite {
             }
             if (!conflicts.isEmpty()) {
                 throw ConfigRefusal.changedSince(
-                        conflicts, "undo release " + release + " by force if those changes are to go too");
+                        conflicts, "To discard those updates too, force the rollback of release " + release);
             }
             ReleaseMark mark = new ReleaseMark(Release.Kind.ROLLBACK, release, ReleaseMark.ANY, false);
             return new Plan(requests(center, edits, noteBytes), mark);
@@ -148,7 +149,7 @@ public sealed interface ReleaseWrite extends ConfigWrite {
             if (stored == null && item.before() > 0) {
                 throw new ConfigRefusal(
                         Why.HISTORY_GONE,
-                        "version " + item.before() + " of key '" + key.key() + "' is not kept any more");
+                        "version " + item.before() + " of key '" + key.key() + "' is no longer retained");
             }
             return stored == null ? null : stored.value();
         }

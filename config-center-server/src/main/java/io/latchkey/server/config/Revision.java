@@ -60,7 +60,8 @@ public record Revision(
         JsonObject head = HeadedValue.head(data);
         int format = head.getInteger("v", 0);
         if (format != FORMAT) {
-            throw new IllegalArgumentException("revision of format " + format + ", this server knows " + FORMAT);
+            throw new IllegalArgumentException(
+                    "unsupported history record format " + format + "; this server supports format " + FORMAT);
         }
         return new Revision(
                 head.getInteger("version", 0),

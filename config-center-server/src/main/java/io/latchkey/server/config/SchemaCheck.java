@@ -72,12 +72,12 @@ final class SchemaCheck {
             }
             return null;
         } catch (IOException | YamlEngineException e) {
-            return whole("it can't be compared with the schema: "
+            return whole("cannot be validated against the schema: "
                     + String.valueOf(e.getMessage()).lines().findFirst().orElse(""));
         } catch (SchemaException | PatternSyntaxException e) {
-            return whole("the schema can't be used: " + e.getMessage());
+            return whole("invalid schema: " + e.getMessage());
         } catch (TooMany e) {
-            return whole("it has more than " + VALUES_MAX + " values, with those that aliases repeat");
+            return whole("the document must not contain more than " + VALUES_MAX + " values after alias expansion");
         } catch (CpuBudget.ExceededException e) {
             return whole(String.valueOf(e.getMessage()));
         } catch (StackOverflowError e) {
@@ -99,7 +99,7 @@ final class SchemaCheck {
         if (errors == null) {
             return null;
         } else if (errors.isEmpty()) {
-            return whole("it does not match the schema");
+            return whole("the document does not match the schema");
         }
         OutputUnit error = errors.stream()
                 .filter(one -> !ABOVE.contains(last(one.getKeywordLocation())))

@@ -29,12 +29,12 @@ public final class SchemaText {
         String elsewhere = problem == null ? SchemaReferences.elsewhere(schema) : null;
         return elsewhere == null
                 ? problem
-                : "'" + elsewhere + "' lies elsewhere: copy it into this schema, below \"$defs\"";
+                : "external reference '" + elsewhere + "' is not supported; copy the referenced schema into \"$defs\"";
     }
 
     private static @Nullable String problem(JsonObject schema, int depth) {
         if (depth > DEPTH_MAX) {
-            return "more than " + DEPTH_MAX + " schemas are within each other";
+            return "subschemas must not be nested more than " + DEPTH_MAX + " levels deep";
         }
         for (Map.Entry<String, Object> member : schema) {
             String name = member.getKey();
@@ -71,9 +71,9 @@ public final class SchemaText {
 
     private static @Nullable String word(String name, String text) {
         return switch (name) {
-            case "type" -> TYPES.contains(text) ? null : "there is no type '" + text + "'";
+            case "type" -> TYPES.contains(text) ? null : "unknown type '" + text + "'";
             case "pattern" -> pattern(text);
-            case "$dynamicRef" -> "$dynamicRef is not known here: write $ref";
+            case "$dynamicRef" -> "$dynamicRef is not supported; use $ref";
             default -> null;
         };
     }
@@ -83,7 +83,7 @@ public final class SchemaText {
             Pattern unused = Pattern.compile(text);
             return null;
         } catch (PatternSyntaxException e) {
-            return "'" + text + "' is no pattern: " + e.getDescription();
+            return "invalid pattern '" + text + "': " + e.getDescription();
         }
     }
 

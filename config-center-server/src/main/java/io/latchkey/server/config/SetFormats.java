@@ -28,8 +28,8 @@ public record SetFormats(String namespace, FormatSettings settings, int seen) im
         if (data.length > BYTES_MAX || settings.count() > KEYS_MAX) {
             throw new ConfigRefusal(
                     Why.TOO_LARGE,
-                    "a namespace has at most " + KEYS_MAX + " formats and schemas, with " + BYTES_MAX
-                            + " bytes together: let some stand for many keys, as teams/*");
+                    "a namespace must not have more than " + KEYS_MAX + " format declarations or " + BYTES_MAX
+                            + " bytes of schemas; use wildcards such as teams/*");
         }
         String path = FormatSettings.path(namespace);
         center.requireSeen(path, seen, "the formats of namespace '" + namespace + "'");

@@ -62,8 +62,8 @@ public final class SettingsRule implements WriteRule {
         }
         log.warn(
                 "review",
-                "refused a change of " + path + ": what applications read of namespace " + because
-                        + " changes by approved drafts only, see 'latchkey drafts --help'");
+                "rejected a write to " + path + ": namespace " + because
+                        + " requires review; see 'latchkey drafts --help'");
         return ErrorCode.NO_AUTH;
     }
 
@@ -76,7 +76,7 @@ public final class SettingsRule implements WriteRule {
         if (refusal == null) {
             return null;
         }
-        log.warn("room", "refused a write: " + refusal);
+        log.warn("room", "rejected a write: " + refusal);
         return ErrorCode.QUOTA_EXCEEDED;
     }
 

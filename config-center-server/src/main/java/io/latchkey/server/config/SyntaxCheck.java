@@ -97,7 +97,7 @@ public final class SyntaxCheck {
     private static SyntaxFault notUtf8(byte[] value) {
         int mark = value.length < 2 ? 0 : ((value[0] & 0xff) << 8) | (value[1] & 0xff);
         if (mark == 0xfeff || mark == 0xfffe) {
-            return SyntaxFault.at(1, 1, "this is UTF-16: save it as UTF-8");
+            return SyntaxFault.at(1, 1, "the text is UTF-16; save it as UTF-8");
         }
         CharsetDecoder decoder = StandardCharsets.UTF_8.newDecoder();
         ByteBuffer in = ByteBuffer.wrap(value);
@@ -107,7 +107,7 @@ public final class SyntaxCheck {
         return SyntaxFault.at(
                 sound,
                 sound.length(),
-                "this byte is no UTF-8 (0x%02x): save it as UTF-8".formatted(value[in.position()] & 0xff));
+                "invalid UTF-8 byte 0x%02x; save the text as UTF-8".formatted(value[in.position()] & 0xff));
     }
 
     /**
@@ -126,9 +126,9 @@ public final class SyntaxCheck {
                 new Properties().load(new StringReader(text));
                 return null;
             } catch (IllegalArgumentException e) {
-                return SyntaxFault.at(text, place(text), "behind \\u there must be four hexadecimal digits");
+                return SyntaxFault.at(text, place(text), "\\u must be followed by four hexadecimal digits");
             } catch (IOException e) {
-                throw new UncheckedIOException("text in memory could not be read", e);
+                throw new UncheckedIOException("cannot read the text from memory", e);
             }
         }
 
@@ -172,7 +172,7 @@ public final class SyntaxCheck {
                         return SyntaxFault.at(
                                 xml.getLocation().getLineNumber(),
                                 xml.getLocation().getColumnNumber(),
-                                "more than " + DEPTH_MAX + " elements are within each other");
+                                "elements must not be nested more than " + DEPTH_MAX + " levels deep");
                     }
                 }
                 return null;
@@ -245,7 +245,7 @@ public final class SyntaxCheck {
                 levels.pop();
             } else if (event instanceof NodeEvent node) {
                 if (node instanceof AliasEvent alias && !anchors.contains(alias.getAlias())) {
-                    return "nothing above is marked with &" + alias.getAlias().getValue();
+                    return "undefined anchor &" + alias.getAlias().getValue();
                 }
                 String twice = nodeBegins(node);
                 if (!(node instanceof AliasEvent)) {
@@ -254,7 +254,9 @@ public final class SyntaxCheck {
                 if (node instanceof CollectionStartEvent) {
                     levels.push(new Level(node instanceof MappingStartEvent));
                 }
-                return levels.size() > DEPTH_MAX ? "more than " + DEPTH_MAX + " levels are within each other" : twice;
+                return levels.size() > DEPTH_MAX
+                        ? "the document must not be nested more than " + DEPTH_MAX + " levels deep"
+                        : twice;
             }
             return null;
         }
@@ -273,7 +275,7 @@ public final class SyntaxCheck {
                         || SCALARS.resolve(scalar.getValue(), true).equals(Tag.STR);
                 return level.names.add((text ? "\"" : "") + scalar.getValue())
                         ? null
-                        : "'" + scalar.getValue() + "' is there twice";
+                        : "duplicate key '" + scalar.getValue() + "'";
             }
             return null;
         }
@@ -316,7 +318,7 @@ public final class SyntaxCheck {
             try (JsonParser json = JSON.createParser(text)) {
                 return fault(json, text);
             } catch (IOException e) {
-                throw new UncheckedIOException("text in memory could not be read", e);
+                throw new UncheckedIOException("cannot read the text from memory", e);
             }
         }
 
@@ -326,12 +328,12 @@ public final class SyntaxCheck {
                 boolean ended = false;
                 for (JsonToken token = json.nextToken(); token != null; token = json.nextToken()) {
                     if (ended) {
-                        return at(json.currentTokenLocation(), "the document has ended before, but more follows");
+                        return at(json.currentTokenLocation(), "unexpected content after the end of the document");
                     }
                     depth += token.isStructStart() ? 1 : token.isStructEnd() ? -1 : 0;
                     ended = depth == 0;
                 }
-                return ended ? null : SyntaxFault.at(text, text.length(), "there is no JSON value");
+                return ended ? null : SyntaxFault.at(text, text.length(), "expected a JSON value");
             } catch (StreamConstraintsException e) {
                 return at(json.currentLocation(), fault(e).why()); // which doesn't tell the place
             } catch (JsonProcessingException e) {
@@ -344,7 +346,7 @@ public final class SyntaxCheck {
             JsonLocation place = e.getLocation();
             String said = e.getOriginalMessage();
             String why = said.contains("non-standard) comment")
-                    ? "JSON has no comments"
+                    ? "comments are not allowed in JSON"
                     : ASIDE.matcher(said).replaceAll("");
             return place == null ? SyntaxFault.at(1, 1, why) : at(place, why);
         }

@@ -30,7 +30,7 @@ public enum ValueFormat {
     /** As it stands in sentences. */
     String title() {
         return switch (this) {
-            case PROPERTIES -> "properties file";
+            case PROPERTIES -> "properties";
             case TEXT -> "text";
             default -> name();
         };

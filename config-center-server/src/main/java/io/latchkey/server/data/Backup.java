@@ -47,12 +47,12 @@ public final class Backup {
      */
     public static DataTree read(Path file) throws IOException {
         if (Files.isDirectory(file)) {
-            throw new IOException(file + " is a directory: name one of the backups in it");
+            throw new IOException(file + " is a directory; specify a backup file");
         }
         try (InputStream in = Files.newInputStream(file)) {
             return read(in, file.toString());
         } catch (NoSuchFileException e) {
-            throw new IOException("there is no file " + file, e);
+            throw new IOException("file " + file + " does not exist", e);
         }
     }
 
@@ -78,15 +78,15 @@ public final class Backup {
     /** Recognizes compressed and encrypted files by their first bytes. */
     private static @Nullable String otherKind(String first) {
         if (first.isEmpty()) {
-            return "it is empty";
+            return "the file is empty";
         } else if (first.startsWith("\u001f\u008b") || first.startsWith("(\u00b5/\u00fd")) {
-            return "it is compressed: unpack it first, as by gunzip -c FILE | latchkey restore -";
+            return "the file is compressed; decompress it first, for example: gunzip -c FILE | latchkey restore -";
         }
         // the second is how gpg begins a message to a key, the third one with a password
         return first.startsWith("age-encryption")
                         || first.startsWith("-----BEGIN")
                         || first.matches("(?s)[\u0084\u0085\u008c\u00c1\u00c3].*")
-                ? "it seems to be encrypted: decrypt it first, as by gpg -d FILE | latchkey restore -"
+                ? "the file appears to be encrypted; decrypt it first, for example: gpg -d FILE | latchkey restore -"
                 : null;
     }
 

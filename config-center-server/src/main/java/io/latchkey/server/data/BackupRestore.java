@@ -78,7 +78,8 @@ public final class BackupRestore {
         boolean used = ImportTarget.isUsed(to, toLogs);
         if (used && !options.replace()) {
             throw new IOException(
-                    to + " has data already. Give another directory, or --replace to set aside what is" + " there");
+                    to
+                            + " already contains data. Specify another directory, or use --replace to move the existing data aside");
         }
         progress.tell("reading " + backup);
         DataTree old = backup.read();
@@ -110,9 +111,9 @@ public final class BackupRestore {
             return;
         }
         long next = (seen / EPOCHS_AHEAD + 2) * EPOCHS_AHEAD; // rounded, so that all servers propose the same epoch
-        throw new IOException("epoch " + epoch + (epoch > seen ? " is too large: " : " is too small: ")
-                + "clients have seen epoch " + seen + ". On every server restore with --epoch "
-                + Math.min(next, EPOCH_MAX) + ", the same on all");
+        throw new IOException(
+                "epoch " + epoch + (epoch > seen ? " is too large: " : " is too small: ") + "clients have seen epoch "
+                        + seen + ". Restore every server with --epoch " + Math.min(next, EPOCH_MAX));
     }
 
     /** The last epoch in the existing data. It may be above that of the backup, if this backup was restored before. */
@@ -120,7 +121,7 @@ public final class BackupRestore {
         DataSet data = DataSet.read(dataDir, logDir);
         if (data.user() != null) {
             throw new IOException(
-                    dataDir + " is in use by process " + data.user() + ": stop all servers of the ensemble" + " first");
+                    dataDir + " is in use by process " + data.user() + "; stop all servers of the cluster first");
         }
         return Math.max(
                 data.journal().epochs().acceptedEpoch(),

@@ -53,7 +53,7 @@ public record DataSet(
         } catch (NoSuchFileException e) {
             Path within = directory.resolve(USUAL_NAME);
             throw Files.isDirectory(within.resolve("snapshots"))
-                    ? new IOException("the data of the server is in " + within + ", not in " + directory + " itself", e)
+                    ? new IOException(directory + " is not a data directory; use " + within, e)
                     : e;
         }
     }
@@ -84,11 +84,11 @@ public record DataSet(
         if (user != null) {
             throw new IOException(
                     directory + " is in use by process " + user
-                            + ": stop that server first. Of several, the others can go on; what they write later is not in here");
+                            + "; stop that server first. Other servers can keep running, but their later writes are not included");
         }
         String problem = files.problem();
         if (problem != null) {
-            throw new IOException(problem + ". Take the data of another server");
+            throw new IOException(problem + ". Use the data directory of another server");
         }
         DataTree tree = newest(progress);
         try {
@@ -99,8 +99,8 @@ public record DataSet(
                 }
             }
         } catch (Inconsistency | FormatException e) {
-            throw new IOException("snapshot and journal contradict each other: " + e.getMessage()
-                    + ". 'latchkey inspect verify' tells more; take the data of another server");
+            throw new IOException("the snapshot and the journal are inconsistent: " + e.getMessage()
+                    + ". Run 'latchkey inspect verify' for details, and use the data directory of another server");
         }
         return tree;
     }
@@ -114,7 +114,7 @@ public record DataSet(
             }
         }
         if (journal.floor() != Zxid.NONE) {
-            throw new IOException("no snapshot in " + directory + " is sound; take the data of another server");
+            throw new IOException(directory + " contains no valid snapshot; use the data directory of another server");
         }
         return DataTree.empty();
     }

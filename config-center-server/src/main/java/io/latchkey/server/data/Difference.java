@@ -67,11 +67,12 @@ public record Difference(
 
     private static String text(@Nullable Proposal proposal, long zxid) {
         if (proposal == null) {
-            return "nothing more";
+            return "end of journal";
         }
         return proposal.zxid() == zxid
                 ? TxnReport.summary(proposal)
-                : "nothing; " + Zxid.toString(proposal.zxid()) + " comes next: " + TxnReport.summary(proposal);
+                : "missing; the next transaction is " + Zxid.toString(proposal.zxid()) + ": "
+                        + TxnReport.summary(proposal);
     }
 
     /** Snapshots at the same zxid hold the same tree. */
@@ -92,6 +93,6 @@ public record Difference(
     }
 
     private static String tree(long digest) {
-        return "a snapshot of a tree with the digest " + Long.toHexString(digest);
+        return "a snapshot with tree digest " + Long.toHexString(digest);
     }
 }

@@ -84,8 +84,9 @@ public final class FolderOwner {
             view.setOwner(owner.owner());
         } catch (FileSystemException e) {
             throw new IOException(
-                    "cannot give " + path + " to " + owner.owner().getName() + ", who owns " + nearest + " ("
-                            + e.getReason() + "): run this as that user",
+                    "cannot change the owner of " + path + " to "
+                            + owner.owner().getName() + ", the owner of " + nearest + " (" + e.getReason()
+                            + "); run this command as that user",
                     e);
         }
     }

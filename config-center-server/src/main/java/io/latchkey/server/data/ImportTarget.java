@@ -45,8 +45,8 @@ public final class ImportTarget {
         for (Path used : homes(dataDir, logDir)) {
             if (Files.exists(used)) {
                 throw new IOException(
-                        used + " is there already, and nothing is written over: give another directory, or"
-                                + " move this one away if what is in it is not needed");
+                        used
+                                + " already exists and will not be overwritten; specify another directory, or move the existing one");
             }
         }
     }

@@ -65,7 +65,7 @@ public record TxnReport(
     static String summary(Proposal proposal) {
         TxnRecord txn = decoded(proposal);
         return txn == null
-                ? "a transaction of " + proposal.txn().length + " bytes that can't be decoded"
+                ? "an undecodable transaction of " + proposal.txn().length + " bytes"
                 : TxnText.of(txn.txn()) + ", digest " + Long.toHexString(txn.digest());
     }
 }

@@ -77,7 +77,7 @@ public record Verification(
                 try {
                     trees.add(data.tree(snapshot));
                 } catch (FormatException | EOFException e) {
-                    note("the snapshot " + snapshot.file() + " can't be read: " + e.getMessage());
+                    note("cannot read snapshot " + snapshot.file() + ": " + e.getMessage());
                 }
             }
             return trees;
@@ -88,8 +88,9 @@ public record Verification(
             if (proposal != null) {
                 long expected = TxnFormat.decode(proposal.txn()).digest();
                 if (expected != tree.digest()) {
-                    note("the snapshot at " + Zxid.toString(tree.zxid()) + " has the digest "
-                            + Long.toHexString(tree.digest()) + ", but the journal says " + Long.toHexString(expected));
+                    note("the snapshot at " + Zxid.toString(tree.zxid()) + " has digest "
+                            + Long.toHexString(tree.digest()) + ", but the journal records "
+                            + Long.toHexString(expected));
                 }
             }
         }

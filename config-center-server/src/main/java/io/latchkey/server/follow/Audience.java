@@ -53,16 +53,16 @@ public record Audience(Map<String, String> labels, List<String> addresses, int p
     /** Why these can't be chosen; null if they can. */
     public @Nullable String problem() {
         if (percent < 1 || percent > ALL) {
-            return "percent is a number from 1 to 100, not " + percent;
+            return "percent must be between 1 and 100, but is " + percent;
         }
         for (String address : addresses) {
             if (network(address) == null) {
-                return "'" + address + "' is no address and no network like 10.1.0.0/16";
+                return "'" + address + "' must be an IP address or a CIDR block such as 10.1.0.0/16";
             }
         }
         return labels.isEmpty() && addresses.isEmpty() && percent == ALL
-                ? "that is for everybody: choose a percentage below 100, labels or addresses. To give it to everybody,"
-                        + " publish the value: no gray release is needed"
+                ? "a gray release must target a subset of instances; set a percentage below 100, labels or addresses."
+                        + " To reach all instances, publish the value instead"
                 : null;
     }
 

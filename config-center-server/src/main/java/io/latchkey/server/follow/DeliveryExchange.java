@@ -146,7 +146,7 @@ public final class DeliveryExchange implements PeerNews {
             try {
                 new DeliveryPiece(ByteBuffer.wrap(piece)).read(peer, table);
             } catch (BufferUnderflowException | IllegalArgumentException e) {
-                log.debug("server {} tells of clients in a way that this server does not know: {}", peer, e.toString());
+                log.debug("server {} sent a delivery report in an unsupported format: {}", peer, e.toString());
             }
         }
 

@@ -211,10 +211,7 @@ public final class FeedHub implements LoopObserver {
             ConfigTree center = new ConfigTree(tree);
             return vertx.executeBlocking(() -> history.after(center, namespace, told, max), false)
                     .onFailure(e -> log.error(
-                            "could not send clients the changes of {} after {}; the server tries again soon",
-                            namespace,
-                            told,
-                            e));
+                            "cannot send the changes of {} after {} to clients; will retry", namespace, told, e));
         }
     }
 

@@ -60,8 +60,7 @@ public record FollowingClient(
         }
         return bytes <= BYTES_MAX
                 ? null
-                : "application, owner and labels have " + bytes + " bytes together; at most " + BYTES_MAX
-                        + " are allowed";
+                : "application, owner and labels total " + bytes + " bytes, which exceeds the limit of " + BYTES_MAX;
     }
 
     private static int bytes(String text) {

@@ -70,7 +70,9 @@ public sealed interface GrayWrite extends ConfigWrite {
             }
         }
         throw new ConfigRefusal(
-                Why.NO_KEY, "there is no gray release " + number + " of namespace '" + namespace + "'; it may be over");
+                Why.NO_KEY,
+                "gray release " + number + " not found in namespace '" + namespace
+                        + "'; it may have been promoted or aborted");
     }
 
     private static boolean isReviewed(ConfigTree center, String namespace) {
@@ -81,7 +83,7 @@ public sealed interface GrayWrite extends ConfigWrite {
         if (!release.approved()) {
             throw new ConfigRefusal(
                     Why.REVIEW_NEEDED,
-                    "nobody has approved gray release " + release.number() + ": abort it, and save drafts");
+                    "gray release " + release.number() + " is not approved; abort it and save drafts for review");
         }
     }
 
@@ -120,8 +122,8 @@ public sealed interface GrayWrite extends ConfigWrite {
             if (!wished.approved() && !override && isReviewed(center, namespace)) {
                 throw new ConfigRefusal(
                         Why.REVIEW_NEEDED,
-                        "values of this namespace change by approved drafts only: save drafts that say who gets them"
-                                + " first, have them approved, and publish them");
+                        "this namespace requires review; save drafts with gray release rules, have them approved, and"
+                                + " publish them");
             }
             requireSeen(center);
             checkSize();
@@ -129,8 +131,8 @@ public sealed interface GrayWrite extends ConfigWrite {
             if (folder != null && folder.childCount() >= RELEASES_MAX) {
                 throw new ConfigRefusal(
                         Why.TOO_LARGE,
-                        "namespace '" + namespace + "' has " + RELEASES_MAX
-                                + " gray releases already: promote or abort some first");
+                        "namespace '" + namespace + "' has reached the limit of " + RELEASES_MAX
+                                + " gray releases; promote or abort one first");
             }
             int number = last(folder) + 1;
             List<Request> ops = new ArrayList<>(center.ownFolders(GrayReleases.ROOT));
@@ -155,7 +157,7 @@ public sealed interface GrayWrite extends ConfigWrite {
                     center,
                     wished,
                     item -> item.base() == GrayRelease.Item.ANY || item.base() == center.liveVersion(item.key()),
-                    "look at their present versions, and decide again");
+                    "Review the current versions and retry");
         }
 
         /** They are stored apart from what everybody gets. */
@@ -179,9 +181,9 @@ public sealed interface GrayWrite extends ConfigWrite {
             if (wished.items().size() > KEYS_MAX || bytes > BYTES_MAX) {
                 throw new ConfigRefusal(
                         Why.TOO_LARGE,
-                        "a gray release has at most " + KEYS_MAX + " keys, and " + BYTES_MAX
-                                + " bytes of values: these are "
-                                + wished.items().size() + " keys with " + bytes + " bytes");
+                        "a gray release must not exceed " + KEYS_MAX + " keys or " + BYTES_MAX
+                                + " bytes of values, but has " + wished.items().size() + " keys and " + bytes
+                                + " bytes");
             }
         }
     }
@@ -197,7 +199,7 @@ public sealed interface GrayWrite extends ConfigWrite {
         public Plan plan(ConfigTree center) {
             GrayRelease release = find(center, namespace, number);
             String path = GrayReleases.path(namespace, number);
-            center.requireSeen(path, seen, "who gets gray release " + number + " of namespace '" + namespace + "'");
+            center.requireSeen(path, seen, "the rules of gray release " + number + " in namespace '" + namespace + "'");
             release.items().forEach(item -> allowed.accept(item.key()));
             if (isReviewed(center, namespace)) {
                 requireApproval(release);
@@ -258,13 +260,13 @@ public sealed interface GrayWrite extends ConfigWrite {
                         center,
                         release,
                         item -> !GrayReleases.isOutdated(center, release, item),
-                        "the approval was for replacing what was live then; abort it, and save drafts");
+                        "The approval applies to the previously published values; abort the gray release and save new drafts");
             } else if (!seen.force()) {
                 require(
                         center,
                         release,
                         item -> seen.isLive(center, release, item) || item.isLive(center),
-                        "compare both values, then publish these by force, or abort the gray release to keep the others");
+                        "Compare the values, then force the promotion, or abort the gray release to keep the published values");
             }
             List<Edit> edits = new ArrayList<>();
             for (GrayRelease.Item item : release.items()) {
@@ -312,7 +314,8 @@ public sealed interface GrayWrite extends ConfigWrite {
                     throw new ConfigRefusal(
                             Why.NOT_ACCEPTED,
                             "the drafts for '" + drafts.get(0).key().key() + "' and '"
-                                    + draft.key().key() + "' go to different applications first: publish them apart");
+                                    + draft.key().key()
+                                    + "' have different gray release rules; publish them separately");
                 }
             }
             if (first.isEmpty()) {

@@ -60,7 +60,7 @@ final class AdminUi {
         URL page = AdminUi.class.getClassLoader().getResource(UiFiles.FOLDER + UiFiles.PAGE);
         if (page == null) {
             throw new IOException(
-                    "the admin UI is not on the class path: " + UiFiles.FOLDER + UiFiles.PAGE + " is missing");
+                    "the admin UI is not on the classpath: " + UiFiles.FOLDER + UiFiles.PAGE + " is missing");
         }
         return new AdminUi(page);
     }
@@ -188,7 +188,7 @@ final class AdminUi {
             try {
                 folder = Path.of(page.toURI()).resolveSibling("");
             } catch (URISyntaxException e) {
-                throw new IOException("the admin UI can't be read from " + page, e);
+                throw new IOException("cannot read the admin UI from " + page, e);
             }
             try (Stream<Path> files = Files.walk(folder)) {
                 for (Path file : files.filter(Files::isRegularFile).toList()) {
@@ -338,8 +338,7 @@ final class AdminUi {
 
         private void collect(String path, List<String> way, Set<String> found) {
             if (way.contains(path)) {
-                throw new IllegalStateException(
-                        "modules of the admin UI need each other in a circle: " + way + " " + path);
+                throw new IllegalStateException("circular import between admin UI modules: " + way + " " + path);
             } else if (found.contains(path) || !path.startsWith(OURS)) {
                 return;
             }

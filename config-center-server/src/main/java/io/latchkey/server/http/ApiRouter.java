@@ -206,7 +206,8 @@ final class ApiRouter {
         Throwable failure = context.failure();
         Problem problem = context.statusCode() > 0 && context.statusCode() < 500
                 ? Problem.ofStatus(context.statusCode())
-                : Problem.of(failure == null ? new IllegalStateException("no cause") : failure, false);
+                : Problem.of(
+                        failure == null ? new IllegalStateException("request failed without a cause") : failure, false);
         Responses.fail(context, problem);
     }
 
@@ -223,9 +224,9 @@ final class ApiRouter {
                         && one.method().equals(context.request().method())
                         && one.matches(path));
         return several
-                ? Problem.tooLarge(
-                        "this body has at most " + limits.releaseBytesMax() + " bytes: publish in several releases")
-                : Problem.tooLarge("a value has at most " + limits.valueBytesMax() + " bytes");
+                ? Problem.tooLarge("request body exceeds the limit of " + limits.releaseBytesMax()
+                        + " bytes; split it into several releases")
+                : Problem.tooLarge("value exceeds the limit of " + limits.valueBytesMax() + " bytes");
     }
 
     /** An address that no other method has either does not exist. */
@@ -288,15 +289,16 @@ final class ApiRouter {
                 case SPRING_CLOUD_CONFIG -> "spring.cloud.config.uri=" + here + "/spring";
             };
             String detail = path.contains("/ns/")
-                    ? "only Nacos' configuration is served here: let spring.cloud.nacos.discovery.server-addr name a Nacos"
+                    ? "only the Nacos configuration API is supported; point spring.cloud.nacos.discovery.server-addr to a"
+                            + " Nacos server"
                     : served.contains(center)
-                            ? "nothing is served at this address: the right one is " + right
+                            ? "unknown URL; configure the client with " + right
                             : "this server does not serve clients of " + center.word() + ": set http.clientsOf: ["
                                     + center.word() + "] on all servers, and " + right;
             found.warn(
                     center.word(),
-                    "a client of " + center.word() + " at "
-                            + request.remoteAddress().hostAddress() + " asks for " + path + ": " + detail);
+                    "unsupported request from the " + center.word() + " client at "
+                            + request.remoteAddress().hostAddress() + " for " + path + ": " + detail);
             return Problem.notFound(detail);
         }
     }
@@ -355,13 +357,13 @@ final class ApiRouter {
         private @Nullable Problem problem(HttpServerRequest request) {
             HostAndPort authority = request.authority();
             if (authority == null || authority.host() == null) {
-                return Problem.badRequest("the request has no valid Host header");
+                return Problem.badRequest("the request must have a valid Host header");
             }
             String host = bare(authority.host());
             if (open.getAsBoolean() && !LOOPBACK.matcher(host).matches() && !address.equals(host)) {
-                return Problem.forbidden("'" + authority.host()
-                        + "' is not accepted as the server's name: while there are no users, only localhost is. Use that in the"
-                        + " address, or add a first user");
+                return Problem.forbidden("host '" + authority.host()
+                        + "' is not allowed: until the first user is created, the server accepts only localhost. Use localhost"
+                        + " in the URL, or create a user");
             }
             if (request.method().equals(HttpMethod.GET)) {
                 return null; // changes nothing, and pages of other sites can't read the answer
@@ -371,15 +373,15 @@ final class ApiRouter {
                 return null; // the browser compares what it sees: a proxy may have ended TLS, and changed the Host
             }
             if ("cross-site".equals(site) || "same-site".equals(site)) {
-                return Problem.forbidden("web pages of other origins may change nothing here");
+                return Problem.forbidden("cross-origin write requests are not allowed");
             }
             String origin = request.getHeader("Origin");
             String called = request.getHeader("Host"); // HTTP/2 has no Host header
             String own = (proxies.encrypted(request) ? "https://" : "http://") + (called == null ? authority : called);
             if (origin != null && !origin.equalsIgnoreCase(own)) {
-                return Problem.forbidden("web pages of " + origin + " may change nothing at " + own
-                        + ". If both are this server, seen from either side of a proxy, the proxy has to pass on the Host"
-                        + " header, and with TLS also X-Forwarded-Proto, and be among http.proxies");
+                return Problem.forbidden("cross-origin write from " + origin + " to " + own
+                        + " is not allowed. If the server is behind a proxy, list the proxy in http.proxies and configure it"
+                        + " to forward the Host header and, with TLS, X-Forwarded-Proto");
             }
             return null;
         }

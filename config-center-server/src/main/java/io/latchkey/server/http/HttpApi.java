@@ -155,10 +155,9 @@ public final class HttpApi {
         public byte[] comes(Channel from, boolean text) {
             String line = from.remoteAddress()
                     + (tls
-                            ? " speaks no TLS to the HTTP port, which does"
-                            : " speaks TLS to the HTTP port, which does not")
-                    + ": its address is " + address(from)
-                    + (tls ? "" : ", until http.tlsCertificate is set");
+                            ? " sent a plaintext request to the HTTP port, which requires TLS"
+                            : " attempted TLS on the HTTP port, which does not have TLS enabled")
+                    + "; use " + address(from) + (tls ? "" : ", or set http.tlsCertificate");
             context.runOnContext(ignored -> refusals.warn("scheme", line));
             return text || !tls ? answer() : new byte[0];
         }
@@ -178,8 +177,8 @@ public final class HttpApi {
         private byte[] answer() {
             Problem problem = Problem.otherScheme(
                     tls
-                            ? "this port speaks TLS: its address begins with https://"
-                            : "this port speaks no TLS: its address begins with http://");
+                            ? "this port requires TLS; use an https:// URL"
+                            : "TLS is not enabled on this port; use an http:// URL");
             String body = problem.toJson().encode();
             return ("HTTP/1.1 400 Bad Request\r\nContent-Type: " + Problem.CONTENT_TYPE + "\r\nContent-Length: "
                             + body.length() + "\r\nConnection: close\r\n\r\n" + body)
@@ -231,9 +230,9 @@ public final class HttpApi {
             return reads.until(() -> attached.state().serving())
                     .compose(ignored -> new AccessTree().of(attached.tree()).isOpen()
                             ? Future.failedFuture(new IOException(
-                                    "http.address " + shared.config().address() + " is seen by other"
-                                            + " machines, and there are no users: start with http.address: 127.0.0.1, make the first one"
-                                            + " (latchkey users add NAME --role admin), and start again"))
+                                    "http.address " + shared.config().address()
+                                            + " is reachable from other hosts, but no user exists. Start with http.address: 127.0.0.1, create the"
+                                            + " first user (latchkey users add NAME --role admin), and restart"))
                             : Future.succeededFuture());
         }
 
@@ -276,11 +275,11 @@ public final class HttpApi {
             if (failure instanceof SSLException) {
                 refusals.warn(
                         "tls",
-                        "a browser or program can't connect by TLS: "
+                        "TLS handshake with an HTTP client failed: "
                                 + TlsFault.text(
                                         failure,
-                                        "; its address has to begin with https://",
-                                        "; it has to trust http.tlsCertificate"));
+                                        "; the client must use an https:// URL",
+                                        "; the client must trust http.tlsCertificate"));
             }
         }
 

@@ -83,7 +83,7 @@ final class DeadlockBreaker {
             going.remove(victim.token());
             if (done.succeeded() && done.result().tree().node(entry) == null) {
                 log.warn(
-                        "ended the wait of session 0x{} for {}: it was part of a deadlock",
+                        "canceled the lock request of session 0x{} for {} to break a deadlock",
                         Long.toHexString(victim.session()),
                         ForcedReleases.printable(victim.lock()));
             }

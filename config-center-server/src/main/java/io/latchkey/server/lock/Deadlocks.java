@@ -212,7 +212,7 @@ public final class Deadlocks {
                 Wait before = waits.get((i + waits.size() - 1) % waits.size());
                 text.append(i == 0 ? "" : "; ")
                         .append(who(wait))
-                        .append(before.held() ? " holds " : " waits first for ")
+                        .append(before.held() ? " holds " : " is queued first for ")
                         .append(LockInspection.name(before.lock()))
                         .append(" and waits for ")
                         .append(LockInspection.name(wait.lock()));

@@ -86,8 +86,8 @@ public record ForcedReleases(LoopView view) {
         if (node == null || node.czxid() != order.token()) {
             // this server may lag behind the one that has shown the entry
             return round > 1
-                    ? Future.failedFuture(new NoSuchEntry("the entry with token " + order.token() + " in the queue of "
-                            + order.path() + " is not there any more: nothing was changed"))
+                    ? Future.failedFuture(new NoSuchEntry("the entry with fencing token " + order.token()
+                            + " is no longer in the queue of " + order.path() + "; nothing was changed"))
                     : view.sync().compose(synced -> attempt(order, caller, synced, round + 1));
         }
         ForcedRelease record = new ForcedRelease(
@@ -104,7 +104,7 @@ public record ForcedReleases(LoopView view) {
                                 record, committed.zxid(), committed.txn().timeMs()));
                     } else if (round >= ROUNDS_MAX) {
                         return Future.failedFuture(
-                                new IllegalStateException("a forced release was refused with " + error));
+                                new IllegalStateException("the forced release was rejected with " + error));
                     }
                     return attempt(order, caller, committed.tree(), round + 1);
                 });
@@ -134,7 +134,7 @@ public record ForcedReleases(LoopView view) {
                 record.order().token(),
                 Long.toHexString(record.session()),
                 printable(record.owner()),
-                record.held() ? "held it" : "waited for it",
+                record.held() ? "(holder)" : "(waiter)",
                 printable(record.order().author()),
                 record.order().from(),
                 printable(record.order().reason()));

@@ -48,10 +48,10 @@ public record LockFigures(
 
     /** Adds them as metrics. Clients can't make the number of samples grow. */
     public void write(MetricText text, Deadlocks.State deadlocks) {
-        text.gauge("latchkey_locks_in_use", "Locks that somebody holds or waits for.", inUse)
-                .gauge("latchkey_locks_held", "Holders; of a lock that readers share, all.", held)
-                .gauge("latchkey_locks_waiting", "Those who wait for a lock.", waiting)
-                .gauge("latchkey_locks_contended", "Locks that somebody waits for.", contended);
+        text.gauge("latchkey_locks_in_use", "Locks that have a holder or a waiter.", inUse)
+                .gauge("latchkey_locks_held", "Lock holders. Each reader of a shared lock is counted.", held)
+                .gauge("latchkey_locks_waiting", "Lock requests that are waiting.", waiting)
+                .gauge("latchkey_locks_contended", "Locks that have at least one waiter.", contended);
         long cycles = deadlocks.now().size();
         text.gauge("latchkey_lock_deadlocks", "Current wait cycles, certain and possible.", cycles)
                 .counter("latchkey_lock_deadlocks_total", "Wait cycles since this server started.", deadlocks.total())
@@ -69,20 +69,25 @@ public record LockFigures(
                         "Age of the oldest possible deadlock; 0 if there is none.",
                         deadlocks.possibleAgeSeconds(WallClock.nowMs()));
         String granted = "latchkey_lock_grants_total";
-        text.head(granted, "Grants since this server started.", "counter")
+        text.head(granted, "Lock grants since this server started.", "counter")
                 .sample(granted, Map.of("after", "nothing"), atOnce)
                 .sample(granted, Map.of("after", "wait"), afterWait);
-        text.counter("latchkey_lock_withdrawals_total", "Waits that ended without a grant.", withdrawn);
+        text.counter(
+                "latchkey_lock_withdrawals_total", "Lock requests that left the queue without a grant.", withdrawn);
         String how = "latchkey_lock_holds_ended_total";
-        text.head(how, "Holds that ended, by how: all but released and session_closed were lost.", "counter");
+        text.head(
+                how,
+                "Ended lock holds by reason. Reasons other than released and session_closed mean that the lock was"
+                        + " lost.",
+                "counter");
         for (End end : End.values()) {
             long count = ended.getOrDefault(end, 0L);
             text.sample(how, Map.of("how", end.name().toLowerCase(Locale.ROOT)), count);
         }
-        histogram(text, "latchkey_lock_wait_seconds", "How long those waited who were granted a lock.", waits);
-        histogram(text, "latchkey_lock_hold_seconds", "How long locks were held.", holds);
+        histogram(text, "latchkey_lock_wait_seconds", "Time from requesting a lock until it was granted.", waits);
+        histogram(text, "latchkey_lock_hold_seconds", "Time for which locks were held.", holds);
         String longest = "latchkey_lock_top_waiting";
-        text.head(longest, "Those who wait for each of the ten locks that most wait for.", "gauge");
+        text.head(longest, "Number of waiters for each of the ten most contended locks.", "gauge");
         for (Top lock : top) {
             text.sample(longest, Map.of("lock", lock.path()), lock.waiting());
         }

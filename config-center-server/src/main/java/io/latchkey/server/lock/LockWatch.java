@@ -122,8 +122,8 @@ public final class LockWatch extends VerticleBase {
         cycles = DeadlockFinder.find(attached.tree(), tracker.waits, tracker.contended());
         for (String path : mixed.fresh(attached.tree(), tracker.contended())) {
             LOG.warn(
-                    "kazoo and others use the lock {}: kazoo does not wait for the others unless it is made with"
-                            + " extra_lock_patterns=[\"-lock-\", \"__WRIT__\", \"__READ__\"]",
+                    "kazoo and other clients share lock {}; kazoo ignores their queue entries unless its lock is created"
+                            + " with extra_lock_patterns=[\"-lock-\", \"__WRIT__\", \"__READ__\"]",
                     path);
         }
         long took = System.nanoTime() - begun;

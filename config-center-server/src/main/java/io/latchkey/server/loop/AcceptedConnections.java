@@ -77,7 +77,10 @@ public final class AcceptedConnections {
                 try {
                     return vertx(options, transport);
                 } catch (IllegalStateException e) { // as where a process may lock little memory
-                    log.warn("event loops don't work with {} here, and go on without", transport.name(), e);
+                    log.warn(
+                            "the {} transport is not usable here; falling back to the default transport",
+                            transport.name(),
+                            e);
                 }
             }
         }
@@ -260,7 +263,7 @@ public final class AcceptedConnections {
             try {
                 registration = ring.register(timeouts);
             } catch (Exception e) {
-                throw new IllegalStateException("io_uring takes no timeouts", e);
+                throw new IllegalStateException("io_uring does not support timeouts", e);
             }
         }
 

@@ -82,9 +82,8 @@ public final class FileDescriptors {
     public @Nullable String attention() {
         return hasRoom(false)
                 ? null
-                : "new connections are refused: " + inUse() + " of " + max
-                        + " file descriptors are in use, and the rest is"
-                        + " kept for the journal and other servers. Raise the limit (LimitNOFILE of the service,"
-                        + " ulimit -n)";
+                : "new connections are rejected: " + inUse() + " of " + max
+                        + " file descriptors are in use, and the rest are reserved for the journal and peers. Raise the limit"
+                        + " (LimitNOFILE in the systemd unit, or ulimit -n)";
     }
 }

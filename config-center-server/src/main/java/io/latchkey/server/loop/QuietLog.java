@@ -56,7 +56,7 @@ public final class QuietLog {
         }
         String more = silence.told == null || silence.suppressed == 0
                 ? ""
-                : " (and " + silence.suppressed + " more like this)";
+                : " (" + silence.suppressed + " similar messages suppressed)";
         silence.lastNanos = now;
         silence.suppressed = 0;
         silence.quietNanos = Math.min(GROWTH * silence.quietNanos, QUIET_NANOS_MAX);

@@ -148,7 +148,7 @@ public final class ClusterStatus implements PeerStatus {
             if (differs(ms) && !differed) {
                 log.warn("{}", text(server, ms));
             } else if (differed && !differs(ms)) {
-                log.info("the clock of server {} agrees with this server's again", server);
+                log.info("the clock of server {} is synchronized with this server again", server);
             }
         }
 
@@ -163,8 +163,8 @@ public final class ClusterStatus implements PeerStatus {
         private static String text(int server, long ms) {
             return "the clock of server " + server + " is " + text(Duration.ofMillis(Math.abs(ms)))
                     + (ms > 0 ? " ahead of" : " behind")
-                    + " this server's: put the wrong one right. The leader dates changes"
-                    + " by its own, and ends tokens and nodes with a time to live by it";
+                    + " this server's clock; synchronize the clocks. The leader's clock determines timestamps and the"
+                    + " expiry of access tokens and TTL znodes";
         }
 
         private static String text(Duration time) {

@@ -93,12 +93,13 @@ public final class DataRoom {
             return null;
         }
         Integer smallest = smallest(members);
-        return "data take " + bytes * 100 / max + " percent of what "
-                + (smallest == null ? "this heap" : "the heap of server " + smallest + ", the smallest,")
-                + " can hold, " + bytes / MB + " of " + max / MB + " MB: "
+        return "data uses " + bytes * 100 / max + " percent of the limit derived from "
+                + (smallest == null ? "this server's heap" : "the smallest heap (server " + smallest + ")") + ", "
+                + bytes / MB + " of " + max / MB + " MB: "
                 + (isFull(bytes, max)
-                        ? "writes that add data are refused; reads, locks and deletions continue. "
-                        : "at 100 percent, writes that add data are refused. ")
-                + "Run 'latchkey memory' to see what uses the memory and to free it, or increase the heap (-Xmx in jvm.options)";
+                        ? "writes that add data are rejected; reads, locks and deletions continue. "
+                        : "at 100 percent, writes that add data are rejected. ")
+                + "Run 'latchkey memory' to see what uses the memory and to free it, or increase the heap (-Xmx in"
+                + " jvm.options)";
     }
 }

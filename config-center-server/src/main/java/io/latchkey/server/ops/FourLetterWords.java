@@ -159,7 +159,7 @@ public final class FourLetterWords {
     private static String buildDate() {
         try (InputStream file = FourLetterWords.class.getResourceAsStream("build-date.txt")) {
             if (file == null) {
-                throw new IllegalStateException("build-date.txt is missing: this program was not built by its pom.xml");
+                throw new IllegalStateException("build-date.txt is missing; build the project with Maven");
             }
             Instant built = Instant.parse(new String(file.readAllBytes(), StandardCharsets.US_ASCII).strip());
             return DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm 'UTC'", Locale.ROOT)

@@ -38,17 +38,17 @@ public final class MembershipChange {
 
     private static QuorumConfig checked(Map<Integer, Member> members) {
         if (members.values().stream().noneMatch(m -> m.isVoter() && m.weight() > 0)) {
-            throw new IllegalArgumentException("no server with a vote would be left");
+            throw new IllegalArgumentException("the cluster must have at least one voting server");
         }
         List<String> places = new ArrayList<>();
         for (Member member : members.values()) {
             ServerEntry entry = ServerEntry.of(member);
             if (entry.peers().wildcard()) {
-                throw new IllegalArgumentException("server " + member.id() + " is known as " + entry.peers()
-                        + ", where nobody can dial it: name the address of each server");
+                throw new IllegalArgumentException("server " + member.id() + " has the wildcard address "
+                        + entry.peers() + "; specify a reachable address for every server");
             }
             if (places.contains(entry.peers().toString())) {
-                throw new IllegalArgumentException("two servers would be at " + entry.peers());
+                throw new IllegalArgumentException("two servers must not share the address " + entry.peers());
             }
             places.add(entry.peers().toString());
         }

@@ -26,10 +26,11 @@ public record ServerEntry(MemberAddress address, boolean observer, int weight) {
 
     public ServerEntry {
         if (observer && weight != 0) {
-            throw new IllegalArgumentException("an observer has no vote, and so no weight");
+            throw new IllegalArgumentException("an observer does not vote and must not have a weight");
         }
         if (weight < 0 || weight > Member.WEIGHT_MAX) {
-            throw new IllegalArgumentException("a weight is 0 to " + Member.WEIGHT_MAX + ", not " + weight);
+            throw new IllegalArgumentException(
+                    "weight must be between 0 and " + Member.WEIGHT_MAX + ", but is " + weight);
         }
     }
 
@@ -49,7 +50,8 @@ public record ServerEntry(MemberAddress address, boolean observer, int weight) {
             } else if (clients.matches()) {
                 address = new MemberAddress(address.peers(), address.electionPort(), clients.group(1));
             } else {
-                throw new IllegalArgumentException("\"" + word + "\" is not understood: a server is " + FORM);
+                throw new IllegalArgumentException(
+                        "unexpected \"" + word + "\": a server entry must have the form " + FORM);
             }
         }
         return new ServerEntry(address, observer, weight >= 0 ? weight : observer ? 0 : 1);
@@ -61,7 +63,7 @@ public record ServerEntry(MemberAddress address, boolean observer, int weight) {
      */
     public static ServerEntry ofZooKeeper(String text) {
         if (text.indexOf('|') >= 0) {
-            throw new IllegalArgumentException("several addresses of one server are not supported; name one");
+            throw new IllegalArgumentException("multiple addresses per server are not supported; specify one");
         }
         int semicolon = text.indexOf(';');
         String peers = semicolon < 0 ? text : text.substring(0, semicolon);

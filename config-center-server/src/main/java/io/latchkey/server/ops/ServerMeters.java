@@ -42,20 +42,29 @@ public final class ServerMeters {
                 s -> flag(s.state().inBroadcast()));
         gauge(
                 "latchkey.server.is.leader",
-                "1 if this server leads.",
+                "1 if this server is the leader.",
                 s -> flag(s.state().role() == Role.LEADING));
-        gauge("latchkey.server.proposals.pending", "Writes taken and not yet committed.", EngineStatus::pending);
-        counter("latchkey.server.leader.changes.seen", "Leaders found since the start.", EngineWork::leaders);
-        counter("latchkey.server.proposals.committed", "Transactions committed and applied here.", EngineWork::applied);
-        counter("latchkey.server.proposals.failed", "Writes whose outcome was lost with a leader.", EngineWork::lost);
+        gauge("latchkey.server.proposals.pending", "Writes accepted but not yet committed.", EngineStatus::pending);
+        counter(
+                "latchkey.server.leader.changes.seen",
+                "Leader changes seen since this server started.",
+                EngineWork::leaders);
+        counter(
+                "latchkey.server.proposals.committed",
+                "Transactions committed and applied on this server.",
+                EngineWork::applied);
+        counter(
+                "latchkey.server.proposals.failed",
+                "Writes with an unknown outcome because of a leader change.",
+                EngineWork::lost);
         counter(
                 "latchkey.repaired.transactions",
-                "Transactions that the journal had lost when this server started, and other servers gave back.",
+                "Transactions missing from the journal at startup and recovered from other servers.",
                 EngineWork::gotBack);
-        histogram("latchkey_disk_wal_fsync_duration_seconds", "Syncs of the journal.", EngineWork::syncs);
+        histogram("latchkey_disk_wal_fsync_duration_seconds", "Latency of journal fsync calls.", EngineWork::syncs);
         histogram(
                 "latchkey_server_commit_duration_seconds",
-                "From a proposal's way to this server's disk until it is committed and applied here.",
+                "Latency from appending a proposal to the journal until it is committed and applied on this server.",
                 EngineWork::commits);
         process();
     }
@@ -103,7 +112,7 @@ public final class ServerMeters {
         new FileDescriptorMetrics().bindTo(registry);
         new UptimeMetrics().bindTo(registry);
         heap("jvm.memory.used", "Heap in use.", MemoryUsage::getUsed);
-        heap("jvm.memory.max", "Heap that the process may take.", MemoryUsage::getMax);
+        heap("jvm.memory.max", "Maximum heap size.", MemoryUsage::getMax);
     }
 
     private void heap(String name, String help, ToDoubleFunction<MemoryUsage> value) {

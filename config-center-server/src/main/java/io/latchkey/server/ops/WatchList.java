@@ -67,7 +67,7 @@ public record WatchList(List<Watching> watching, long left) {
             });
         }
         if (left > 0) {
-            out.append("and ").append(left).append(" watches more\n");
+            out.append("and ").append(left).append(" more watches\n");
         }
         return out.append('\n').toString();
     }

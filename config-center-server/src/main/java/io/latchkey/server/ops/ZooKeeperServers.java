@@ -34,16 +34,16 @@ public final class ZooKeeperServers {
     public void read(String key, String value) {
         if (key.startsWith(SERVER)) {
             servers.put(
-                    number(key.substring(SERVER.length()), "after \"server.\" an id from 1 to 254"),
+                    number(key.substring(SERVER.length()), "an ID from 1 to 254 after \"server.\""),
                     ServerEntry.ofZooKeeper(value));
         } else if (key.startsWith(WEIGHT)) {
             weights.put(
-                    number(key.substring(WEIGHT.length()), "after \"weight.\" an id from 1 to 254"),
-                    number(value, "a whole number as weight"));
+                    number(key.substring(WEIGHT.length()), "an ID from 1 to 254 after \"weight.\""),
+                    number(value, "an integer weight"));
         } else {
             SortedSet<Integer> group = new TreeSet<>();
             for (String id : value.split("\\s*:\\s*", -1)) {
-                group.add(number(id, "a group of ids separated by colons"));
+                group.add(number(id, "colon-separated server IDs"));
             }
             groups.add(group);
         }
@@ -53,7 +53,7 @@ public final class ZooKeeperServers {
         try {
             return Integer.parseInt(text.strip());
         } catch (NumberFormatException e) {
-            throw new IllegalArgumentException(expected + " is expected, not \"" + text + "\"", e);
+            throw new IllegalArgumentException("expected " + expected + ", but found \"" + text + "\"", e);
         }
     }
 
@@ -64,8 +64,8 @@ public final class ZooKeeperServers {
      */
     public SortedMap<Integer, ServerEntry> servers() {
         if (groups.size() > 1) {
-            throw new IllegalArgumentException("several groups of servers are not supported; a single group of all that"
-                    + " vote, with weights, is");
+            throw new IllegalArgumentException(
+                    "multiple server groups are not supported; use one group that contains all voters, with weights");
         }
         SortedSet<Integer> voters = new TreeSet<>();
         servers.forEach((id, server) -> {
@@ -74,13 +74,13 @@ public final class ZooKeeperServers {
             }
         });
         if (!groups.isEmpty() && !groups.get(0).containsAll(voters)) {
-            throw new IllegalArgumentException("the group " + groups.get(0) + " must have all that vote: " + voters);
+            throw new IllegalArgumentException("group " + groups.get(0) + " must contain all voters: " + voters);
         }
         SortedMap<Integer, ServerEntry> weighed = new TreeMap<>(servers);
         for (Map.Entry<Integer, Integer> weight : weights.entrySet()) {
             ServerEntry server = weighed.get(weight.getKey());
             if (server == null) {
-                throw new IllegalArgumentException("weight." + weight.getKey() + " is of no server of the list");
+                throw new IllegalArgumentException("weight." + weight.getKey() + " refers to an unknown server");
             }
             if (!server.observer()) {
                 weighed.put(weight.getKey(), server.weighing(weight.getValue()));

@@ -13,11 +13,11 @@ public record EnsembleConfig(Map<Integer, PeerAddress> servers) {
     /** @throws IllegalArgumentException if there is none, or an id is not within 1 to 254 */
     public EnsembleConfig {
         if (servers.isEmpty()) {
-            throw new IllegalArgumentException("an ensemble has at least one server");
+            throw new IllegalArgumentException("a cluster must have at least one server");
         }
         for (int id : servers.keySet()) {
             if (id < 1 || id > SERVERS_MAX) {
-                throw new IllegalArgumentException("server id " + id + " is not within 1 to " + SERVERS_MAX);
+                throw new IllegalArgumentException("server ID " + id + " must be between 1 and " + SERVERS_MAX);
             }
         }
         servers = Collections.unmodifiableMap(new TreeMap<>(servers));

@@ -72,10 +72,10 @@ final class FrameDecoder {
         int bytes = (length & ~STATUS_BIT) - checkValue.length;
         int max = (length & STATUS_BIT) == 0 ? bytesMax : statusBytesMax;
         if (bytes > max) {
-            throw new ProtocolException("a frame of " + bytes + " bytes; at most " + max + " are allowed");
+            throw new ProtocolException("a frame of " + bytes + " bytes exceeds the limit of " + max);
         }
         if (bytes < 0) {
-            throw new ProtocolException("a frame has no check value");
+            throw new ProtocolException("the frame has no authentication code");
         }
         frame = new byte[bytes];
         frameBytes = 0;

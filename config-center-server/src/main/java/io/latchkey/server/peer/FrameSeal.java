@@ -42,7 +42,7 @@ final class FrameSeal {
     /** @throws ProtocolException if that is not the check value of the next frame */
     void check(byte[] frame, boolean isStatus, byte[] value) throws ProtocolException {
         if (mac != null && !PeerSecret.same(next(mac, isStatus, frame), value)) {
-            throw new ProtocolException("a frame was changed on its way");
+            throw new ProtocolException("the frame failed its integrity check");
         }
     }
 

@@ -49,17 +49,17 @@ final class HandshakeCodec {
         ByteBuffer in = ByteBuffer.wrap(bytes);
         try {
             if (in.getInt() != MAGIC) {
-                throw new ProtocolException("its first message is not that of a Latchkey server");
+                throw new ProtocolException("the peer is not a Latchkey server");
             }
             HandshakeMessage message = decodeBody(in);
             if (in.hasRemaining()) {
-                throw new ProtocolException("its handshake message is too long");
+                throw new ProtocolException("the handshake message is too long");
             }
             return message;
         } catch (BufferUnderflowException e) {
-            throw new ProtocolException("its handshake message is too short");
+            throw new ProtocolException("the handshake message is truncated");
         } catch (IllegalArgumentException e) {
-            throw new ProtocolException("its handshake message is wrong: " + e.getMessage());
+            throw new ProtocolException("invalid handshake message: " + e.getMessage());
         }
     }
 
@@ -75,7 +75,7 @@ final class HandshakeCodec {
             case READY:
                 return new HandshakeMessage.Ready(proof(in));
             default:
-                throw new ProtocolException("handshake message of kind " + kind + " is unknown");
+                throw new ProtocolException("unknown handshake message type " + kind);
         }
     }
 
@@ -106,7 +106,7 @@ final class HandshakeCodec {
     private static boolean flag(ByteBuffer in) throws ProtocolException {
         byte flag = in.get();
         if (flag != 0 && flag != 1) {
-            throw new ProtocolException("flag " + flag + " is neither 0 nor 1");
+            throw new ProtocolException("flag must be 0 or 1, but is " + flag);
         }
         return flag == 1;
     }
@@ -124,7 +124,7 @@ final class HandshakeCodec {
     private static byte[] proof(ByteBuffer in) throws ProtocolException {
         int length = in.get();
         if (length != 0 && length != PeerSecret.PROOF_BYTES) {
-            throw new ProtocolException("a proof of " + length + " bytes is none");
+            throw new ProtocolException("invalid proof length " + length);
         }
         byte[] proof = new byte[length];
         in.get(proof);

@@ -36,15 +36,15 @@ sealed interface HandshakeMessage {
      * refuses.
      */
     enum Refusal {
-        VERSION(1, "both speak no version of the peer protocol in common: run the same version of Latchkey on both"),
-        CLUSTER(2, "it belongs to another cluster: compare peers.cluster of both, and whether the address is right"),
-        IDS(
-                3,
-                "it has another id than this server expects there, or does not know this server: compare"
-                        + " both server lists"),
-        SECRET(4, "only one of both has a shared secret: give all servers of the cluster the same peers.secret"),
-        PROOF(5, "it has another shared secret: give all servers of the cluster the same peers.secret"),
-        LINKED(6, "it has a link to this server, or makes one; if it keeps saying so, two servers bear the same id");
+        VERSION(1, "no common peer protocol version; run the same Latchkey version on both servers"),
+        CLUSTER(2, "cluster name mismatch; check the address and peers.cluster on both servers"),
+        IDS(3, "server ID mismatch or unknown server; compare peers.servers on both servers"),
+        SECRET(4, "only one side has a shared secret; set the same peers.secret on all servers"),
+        PROOF(5, "shared secret mismatch; set the same peers.secret on all servers"),
+        LINKED(
+                6,
+                "a connection between these servers already exists or is being opened; if this persists, two servers"
+                        + " have the same ID");
 
         final int code;
         /** What to tell the operator of the refused server. */
@@ -61,7 +61,7 @@ sealed interface HandshakeMessage {
                     return refusal;
                 }
             }
-            throw new ProtocolException("refusal code " + code + " is unknown");
+            throw new ProtocolException("unknown rejection code " + code);
         }
     }
 }

@@ -80,7 +80,7 @@ final class Links {
             Buffer told = Buffer.buffer(introduction);
             dialers.meet(told.getUnsignedByte(1), PeerAddress.parse(told.getString(2, told.length())), this::up);
         } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
-            throw new ProtocolException("it introduces a member without an address: " + e.getMessage());
+            throw new ProtocolException("the peer announced a member without an address: " + e.getMessage());
         }
     }
 
@@ -135,11 +135,11 @@ final class Links {
         if (before != null) {
             quietLog.warn(
                     "twice " + peer,
-                    "server " + peer + " connects from " + socket.remote + " while its link from "
+                    "server " + peer + " connected from " + socket.remote + " while its connection from "
                             + before.socket.remote
-                            + " is up; the old one is given up. If this repeats, two servers bear the id " + peer);
+                            + " was open; closing the old connection. If this repeats, two servers have ID " + peer);
             namesakes.meet(peer, socket.remote, before.socket.remote);
-            down(before, "replaced by a new one");
+            down(before, "replaced by a new connection");
         }
         long number = ++lastNumber;
         PeerLink link = new PeerLink(peer, number, terms.version(), socket, terms.out());
@@ -172,7 +172,7 @@ final class Links {
                 config.frameBytesMax(),
                 PeerStatus.BYTES_MAX,
                 terms.in());
-        log.info("link to server {} is up ({})", peer, socket.remote);
+        log.info("connected to server {} ({})", peer, socket.remote);
         listener.onLinkUp(peer, number, terms.version());
         link.tell(status.own());
         introduceMembersTo(link);
@@ -201,7 +201,7 @@ final class Links {
         status.lost(peer);
         news.lostPeer(peer);
         namesakes.lost(peer);
-        log.info("link to server {} is down: {}", peer, why);
+        log.info("disconnected from server {}: {}", peer, why);
         if (listener != null) {
             listener.onLinkDown(peer, link.number);
         }
@@ -264,14 +264,14 @@ final class Links {
             for (int i = 0; i < frames.size(); i++) { // without an iterator, since each turn of the engine passes here
                 byte[] frame = frames.get(i);
                 if (frame.length > config.frameBytesMax()) {
-                    breakOff("a frame of " + frame.length + " bytes is longer than peers.frameBytesMax, "
-                            + config.frameBytesMax());
+                    breakOff("a frame of " + frame.length + " bytes exceeds peers.frameBytesMax ("
+                            + config.frameBytesMax() + ")");
                     return;
                 }
                 bytes += FrameDecoder.HEADER_BYTES + frame.length + seal.bytes();
             }
             if (waitingBytes.addAndGet(bytes) + socket.unwritten() > config.unsentBytesMax()) {
-                breakOff("it does not read: more than " + config.unsentBytesMax() + " bytes wait");
+                breakOff("the peer is not reading: more than " + config.unsentBytesMax() + " bytes are unsent");
                 return;
             }
             for (int i = 0; i < frames.size(); i++) {

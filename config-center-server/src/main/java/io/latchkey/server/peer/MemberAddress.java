@@ -27,14 +27,14 @@ public record MemberAddress(PeerAddress peers, int electionPort, String clients)
         List<String> fields = fields(clients);
         boolean host = fields.size() == 2 && fields.get(0).matches("[!-~]{1,253}");
         if (fields.size() != 1 && !host) {
-            throw new IllegalArgumentException("the address for clients must be [host:]port, not \"" + clients + "\"");
+            throw new IllegalArgumentException("the client address must be [host:]port, but is \"" + clients + "\"");
         }
         checkPort(port(last(fields)));
     }
 
     private static void checkPort(int port) {
         if (port < 1 || port > PORT_MAX) {
-            throw new IllegalArgumentException("port " + port + " is not within 1 to " + PORT_MAX);
+            throw new IllegalArgumentException("port " + port + " must be between 1 and " + PORT_MAX);
         }
     }
 
@@ -85,7 +85,7 @@ public record MemberAddress(PeerAddress peers, int electionPort, String clients)
         try {
             return Integer.parseInt(text);
         } catch (NumberFormatException e) {
-            throw new IllegalArgumentException("\"" + text + "\" is no port; an address " + FORM, e);
+            throw new IllegalArgumentException("invalid port \"" + text + "\"; an address " + FORM, e);
         }
     }
 

@@ -80,8 +80,7 @@ final class Namesakes {
         if (meetings.count >= MEETINGS_MIN) {
             tell(
                     id,
-                    "two servers say that they are server " + id + ", at " + at + " and at " + from
-                            + ": give each an id of its own");
+                    "two servers use ID " + id + ", at " + at + " and " + from + "; each server must have a unique ID");
         }
     }
 
@@ -90,8 +89,8 @@ final class Namesakes {
         if (refusals.merge(server, 1, Integer::sum) >= REFUSALS_MIN) {
             tell(
                     self,
-                    "server " + server + " refuses this one since it is linked to another server " + self
-                            + ": give each an id of its own");
+                    "server " + server + " rejects this server because it is connected to another server with ID "
+                            + self + "; each server must have a unique ID");
         }
     }
 

@@ -17,14 +17,14 @@ public record PeerAddress(String host, int port) {
 
     public PeerAddress {
         if (host.isEmpty() || host.length() > HOST_CHARS_MAX) {
-            throw new IllegalArgumentException("a host name has 1 to " + HOST_CHARS_MAX + " characters");
+            throw new IllegalArgumentException("a host name must have 1 to " + HOST_CHARS_MAX + " characters");
         }
         // names of other servers reach the log, and must have no characters that could control a terminal
         if (!host.chars().allMatch(c -> c > ' ' && c <= '~')) {
-            throw new IllegalArgumentException("a host name consists of printable ASCII characters without spaces");
+            throw new IllegalArgumentException("a host name must consist of printable ASCII characters without spaces");
         }
         if (port < 1 || port > 65_535) {
-            throw new IllegalArgumentException("port " + port + " is not within 1 to 65535");
+            throw new IllegalArgumentException("port " + port + " must be between 1 and 65535");
         }
     }
 
@@ -47,7 +47,7 @@ public record PeerAddress(String host, int port) {
         String host = text.substring(0, Math.max(0, colon));
         String plain = withoutBrackets(host);
         if (host.indexOf(':') >= 0 && plain.equals(host)) {
-            throw new IllegalArgumentException("an IPv6 address needs brackets");
+            throw new IllegalArgumentException("an IPv6 address must be enclosed in brackets");
         }
         return new PeerAddress(plain, Integer.parseInt(text.substring(colon + 1)));
     }

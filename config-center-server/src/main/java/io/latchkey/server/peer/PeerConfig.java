@@ -22,7 +22,7 @@ public record PeerConfig(
         Timing timing) {
     public PeerConfig {
         if (ensemble.addressOf(self) == null) {
-            throw new IllegalArgumentException("server " + self + " is none of " + ensemble);
+            throw new IllegalArgumentException("server " + self + " is not a member of " + ensemble);
         }
         if (frameBytesMax < 1 || unsentBytesMax < frameBytesMax) {
             throw new IllegalArgumentException("frameBytesMax " + frameBytesMax + " must be positive and at most"

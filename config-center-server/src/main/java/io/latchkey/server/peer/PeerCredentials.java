@@ -26,7 +26,7 @@ public record PeerCredentials(
 
     public PeerCredentials {
         if (cluster.length() > CLUSTER_CHARS_MAX || !cluster.matches("[A-Za-z0-9._-]*")) {
-            throw new IllegalArgumentException("a cluster is named by at most " + CLUSTER_CHARS_MAX
+            throw new IllegalArgumentException("a cluster name must consist of at most " + CLUSTER_CHARS_MAX
                     + " letters, digits, dots, hyphens and underscores");
         }
     }
@@ -71,7 +71,8 @@ public record PeerCredentials(
             this(certificate, key, authority, null);
         }
 
-        PortTls.Config port() {
+        /** The TLS configuration of the peer port. */
+        public PortTls.Config port() {
             RevocationCheck check = revoked == null ? null : new RevocationCheck(revoked, false);
             return new PortTls.Config(certificate, authority, check, ClientAuth.REQUIRED, UserName.NONE);
         }

@@ -147,7 +147,7 @@ final class PeerDialer {
         if (absent == null) {
             failed(address, FrameSocket.reason(failure));
         } else {
-            context.log().warnIfItLasts(kind(), "server " + peer + " can't be reached at " + address + ": " + absent);
+            context.log().warnIfItLasts(kind(), "cannot connect to server " + peer + " at " + address + ": " + absent);
             dialLater();
         }
     }
@@ -159,11 +159,11 @@ final class PeerDialer {
     private static @Nullable String whyUnreachable(Throwable failure) {
         for (Throwable each = failure; each != null; each = each.getCause()) {
             if (each instanceof UnknownHostException) {
-                return "its name is not found. Correct it in peers.servers, or see DNS and /etc/hosts";
+                return "unknown host. Check peers.servers, DNS and /etc/hosts";
             } else if (each instanceof ConnectTimeoutException || each instanceof NoRouteToHostException) {
-                return "nobody answers. See whether the machine runs, and the network and firewalls between";
+                return "no response. Check that the host is running, and check the network and firewalls";
             } else if (each instanceof ConnectException) {
-                return "no server listens there. See whether it runs";
+                return "connection refused. Check that the server is running";
             }
         }
         return null;
@@ -173,13 +173,14 @@ final class PeerDialer {
         context.log()
                 .warnIfItLasts(
                         kind(),
-                        "server " + peer + " at " + address + " closes the connections of this one. It may be about to"
-                                + " start; else see its log");
+                        "server " + peer + " at " + address
+                                + " keeps closing connections from this server. If it is not still starting, check its log");
         dialLater();
     }
 
     private void failed(PeerAddress address, String why) {
-        context.log().warn(kind(), "no link to server " + peer + " at " + address + ": " + context.explain(why));
+        context.log()
+                .warn(kind(), "handshake with server " + peer + " at " + address + " failed: " + context.explain(why));
         dialLater();
     }
 
@@ -209,7 +210,7 @@ final class PeerDialer {
             int timeoutMs = config.timing().handshake();
             timeoutTimer = context.vertx().setTimer(timeoutMs, t -> {
                 socket.destroy();
-                onLost("it did not complete the handshake within " + timeoutMs + " ms");
+                onLost("the handshake timed out after " + timeoutMs + " ms");
             });
             socket.send(HandshakeCodec.encode(hello));
         }

@@ -28,14 +28,15 @@ record PeerHandshake(PeerConfig config, SecureRandom random) {
         if (hello.versions().newestInCommonWith(ProtocolVersions.SPOKEN) == 0) {
             return new Rejection(
                     Refusal.VERSION,
-                    "it speaks " + hello.versions() + " of the peer protocol, this server " + ProtocolVersions.SPOKEN);
+                    "the peer supports " + hello.versions() + " of the peer protocol, but this server supports "
+                            + ProtocolVersions.SPOKEN);
         }
         String cluster = config.trust().cluster();
         if (!hello.cluster().equals(cluster)) {
             return new Rejection(
                     Refusal.CLUSTER,
-                    "it belongs to another cluster: its peers.cluster is \"" + hello.cluster() + "\", here it is \""
-                            + cluster + "\"");
+                    "cluster name mismatch: peers.cluster is \"" + hello.cluster() + "\" on the peer and \"" + cluster
+                            + "\" on this server");
         }
         return hello.secret() == (config.trust().secret() != null) ? checkIds(hello, known) : secretOfOneOnly(hello);
     }
@@ -44,25 +45,24 @@ record PeerHandshake(PeerConfig config, SecureRandom random) {
         return new Rejection(
                 Refusal.SECRET,
                 hello.secret()
-                        ? "it has a shared secret, and peers.secret is not set here"
-                        : "it has no shared secret, and peers.secret is set here");
+                        ? "the peer has a shared secret, but peers.secret is not set on this server"
+                        : "the peer has no shared secret, but peers.secret is set on this server");
     }
 
     private @Nullable Rejection checkIds(HandshakeMessage.Hello hello, boolean known) {
         if (hello.to() != config.self()) {
             return new Rejection(
-                    Refusal.IDS, "it looks for server " + hello.to() + ", but this is server " + config.self());
+                    Refusal.IDS, "the peer expects server " + hello.to() + ", but this is server " + config.self());
         }
         if (hello.from() < 1 || hello.from() > EnsembleConfig.SERVERS_MAX || hello.from() == config.self()) {
             return new Rejection(
-                    Refusal.IDS, "it says that it is server " + hello.from() + "; this is server " + config.self());
+                    Refusal.IDS, "the peer claims to be server " + hello.from() + "; this is server " + config.self());
         }
         if (!known && !config.trust().authenticates()) {
             return new Rejection(
                     Refusal.IDS,
-                    "it says that it is server " + hello.from()
-                            + ", which is none of this cluster; without peers.secret"
-                            + " or TLS only servers that are known come in");
+                    "the peer claims to be server " + hello.from()
+                            + ", which is not a member; new servers can join only with peers.secret or TLS");
         }
         return null;
     }
@@ -83,22 +83,23 @@ record PeerHandshake(PeerConfig config, SecureRandom random) {
     HandshakeMessage.Welcome accepted(HandshakeMessage.Hello hello, HandshakeMessage answer) throws ProtocolException {
         if (answer instanceof HandshakeMessage.Refused refused) {
             String versions = refused.why() == Refusal.VERSION
-                    ? " (it speaks " + refused.versions() + ", this server " + ProtocolVersions.SPOKEN + ")"
+                    ? " (the peer supports " + refused.versions() + ", this server " + ProtocolVersions.SPOKEN + ")"
                     : "";
-            throw new ProtocolException("it refuses this server: " + refused.why().advice + versions);
+            throw new ProtocolException("the peer rejected this server: " + refused.why().advice + versions);
         }
         if (!(answer instanceof HandshakeMessage.Welcome welcome)) {
-            throw new ProtocolException("it answered the handshake with an unexpected message");
+            throw new ProtocolException("unexpected handshake response");
         }
         if (!hello.versions().contains(welcome.version())) {
-            throw new ProtocolException("it chose version " + welcome.version() + ", which was not offered");
+            throw new ProtocolException(
+                    "the peer chose protocol version " + welcome.version() + ", which was not offered");
         }
         if (welcome.from() != hello.to() || welcome.to() != hello.from()) {
             throw new ProtocolException(
-                    "it says that it is server " + welcome.from() + " and looks for server " + welcome.to());
+                    "the peer claims to be server " + welcome.from() + " and expects server " + welcome.to());
         }
         if (!proves(secret(hello, welcome), welcome)) {
-            throw new ProtocolException("it does not know the shared secret: peers.secret differs");
+            throw new ProtocolException("authentication failed: peers.secret differs");
         }
         return welcome;
     }

@@ -22,7 +22,7 @@ record ProtocolVersions(int min, int max) {
 
     ProtocolVersions {
         if (min < 1 || max < min) {
-            throw new IllegalArgumentException("versions " + min + " to " + max + " are no range");
+            throw new IllegalArgumentException("invalid version range " + min + " to " + max);
         }
     }
 

@@ -131,7 +131,7 @@ public final class VertxPeerTransport implements PeerTransport {
     private void refused(Throwable failure) {
         String why = explain(failure);
         if (!why.equals(FrameSocket.CLOSED)) {
-            quietLog.warn("stranger", "a connection to the peer port is refused: TLS: " + why);
+            quietLog.warn("stranger", "rejected a connection to the peer port: TLS: " + why);
         }
     }
 
@@ -193,7 +193,8 @@ public final class VertxPeerTransport implements PeerTransport {
                 long number = links.numberOf(peer);
                 vertx.setTimer(
                         config.timing().farewell(),
-                        fired -> links.reset(peer, number, "it was removed from the cluster, or has moved"));
+                        fired -> links.reset(
+                                peer, number, "the server was removed from the cluster or changed its address"));
             }
         });
     }
@@ -205,12 +206,12 @@ public final class VertxPeerTransport implements PeerTransport {
                 return address;
             }
             log.error(
-                    "server {} of the cluster is at {}, but links between servers are not authenticated here: it is not"
-                            + " dialed. Set peers.cluster, and peers.secretFile or peers.tlsCertificate",
+                    "not connecting to server {} at {} because peer authentication is not configured. Set peers.cluster"
+                            + " and either peers.secretFile or peers.tlsCertificate",
                     id,
                     address);
         } catch (IllegalArgumentException e) {
-            log.error("the cluster knows server {} at \"{}\", which is no address: it is not dialed", id, text);
+            log.error("not connecting to server {} because its address \"{}\" is invalid", id, text);
         }
         return null;
     }
@@ -228,7 +229,7 @@ public final class VertxPeerTransport implements PeerTransport {
 
     @Override
     public void reset(int peer, long link) {
-        loop.runOnContext(ignored -> links.reset(peer, link, "given up by this server"));
+        loop.runOnContext(ignored -> links.reset(peer, link, "closed by this server"));
     }
 
     /**
@@ -247,7 +248,7 @@ public final class VertxPeerTransport implements PeerTransport {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (TimeoutException | ExecutionException e) {
-            log.warn("links to peers could not be closed properly: {}", e.toString());
+            log.warn("cannot close peer connections cleanly: {}", e.toString());
         }
     }
 
@@ -307,7 +308,7 @@ public final class VertxPeerTransport implements PeerTransport {
                 oldest.dismiss();
                 quietLog.warn(
                         "crowd",
-                        PENDING_MAX + " connections to the peer port are in the handshake; the oldest is closed");
+                        PENDING_MAX + " handshakes are pending on the peer port; closing the oldest connection");
             }
             pending.add(new PendingConnection(socket));
         }
@@ -335,8 +336,7 @@ public final class VertxPeerTransport implements PeerTransport {
                 socket = new FrameSocket(accepted, HandshakeCodec.MESSAGE_BYTES_MAX, this);
                 timer = vertx.setTimer(config.timing().handshake(), t -> {
                     dismiss();
-                    complain("it did not complete the handshake within "
-                            + config.timing().handshake() + " ms");
+                    complain("the handshake timed out after " + config.timing().handshake() + " ms");
                 });
             }
 
@@ -348,7 +348,7 @@ public final class VertxPeerTransport implements PeerTransport {
                 } else if (hello != null && welcome != null && message instanceof HandshakeMessage.Ready ready) {
                     finish(hello, welcome, ready);
                 } else {
-                    throw new ProtocolException("its handshake messages come in the wrong order");
+                    throw new ProtocolException("handshake messages arrived out of order");
                 }
             }
 
@@ -375,7 +375,7 @@ public final class VertxPeerTransport implements PeerTransport {
                     HandshakeMessage.Hello first, HandshakeMessage.Welcome answer, HandshakeMessage.Ready ready) {
                 PeerSecret secret = handshake.secret(first, answer);
                 if (!PeerSecret.same(secret.dialerProof(), ready.proof())) {
-                    refuse(new PeerHandshake.Rejection(Refusal.PROOF, "it does not know the shared secret"));
+                    refuse(new PeerHandshake.Rejection(Refusal.PROOF, "authentication failed: peers.secret differs"));
                     return;
                 }
                 leave();
@@ -388,7 +388,7 @@ public final class VertxPeerTransport implements PeerTransport {
             /** Refuses without a warning: both servers have dialed, and the other connection stays. */
             private void turnAway() {
                 leave();
-                PeerHandshake.Rejection linked = new PeerHandshake.Rejection(Refusal.LINKED, "there is a link");
+                PeerHandshake.Rejection linked = new PeerHandshake.Rejection(Refusal.LINKED, "already connected");
                 socket.sendAndClose(HandshakeCodec.encode(handshake.refused(linked)));
             }
 
@@ -420,8 +420,7 @@ public final class VertxPeerTransport implements PeerTransport {
 
             private void complain(String why) {
                 quietLog.warn(
-                        "stranger",
-                        "a connection to the peer port from " + socket.remoteHost() + " is refused: " + why);
+                        "stranger", "rejected a connection to the peer port from " + socket.remoteHost() + ": " + why);
             }
         }
     }

@@ -35,7 +35,7 @@ public final class EffectiveYaml {
         if (given == null) {
             return "# " + key + " is not set: " + setting.help();
         } else if (setting.secret()) {
-            return "# " + key + " is set, and not shown" + origin(given);
+            return "# " + key + " is set (hidden)" + origin(given);
         } else if (setting.kind().form() != Kind.Form.MAP) {
             return key + ": " + value(setting, given) + origin(given);
         }

@@ -12,13 +12,13 @@ public final class FileTrouble {
     /** To be put behind the name of the file and a colon. */
     public static String why(IOException e) {
         if (e instanceof NoSuchFileException) {
-            return "there is no such file";
+            return "file not found";
         }
         if (e instanceof AccessDeniedException) {
             return "permission denied";
         }
         if (e instanceof CharacterCodingException) {
-            return "it is not text in UTF-8";
+            return "the file is not valid UTF-8";
         }
         return e.getMessage() == null ? e.getClass().getSimpleName() : e.getMessage();
     }

@@ -38,8 +38,8 @@ public final class JaasFile {
             });
         }
         if (users.isEmpty()) {
-            throw new IOException("the section " + section + " of " + file + " has no users, as user_bob=\"...\";"
-                    + (entries[0].getLoginModuleName().contains("Krb5") ? " nobody signs in by Kerberos here" : ""));
+            throw new IOException("section " + section + " of " + file + " defines no users, such as user_bob=\"...\";"
+                    + (entries[0].getLoginModuleName().contains("Krb5") ? " Kerberos is not supported" : ""));
         }
         return users;
     }
@@ -47,17 +47,17 @@ public final class JaasFile {
     /** Why nobody is found there; null if somebody is. */
     static @Nullable String problem(String file, String section) {
         try {
-            return users(Path.of(file), section).isEmpty() ? "it has no users" : null;
+            return users(Path.of(file), section).isEmpty() ? "it defines no users" : null;
         } catch (IOException e) {
             return e.getMessage();
         } catch (InvalidPathException e) {
-            return "\"" + file + "\" is no path";
+            return "\"" + file + "\" is not a valid path";
         }
     }
 
     private static AppConfigurationEntry[] entries(Path file, String section) throws IOException {
         if (!Files.isReadable(file)) {
-            throw new IOException("cannot read " + file + (Files.exists(file) ? "" : ": there is no such file"));
+            throw new IOException("cannot read " + file + (Files.exists(file) ? "" : ": file not found"));
         }
         try {
             AppConfigurationEntry[] entries = new ConfigFile(file.toUri()).getAppConfigurationEntry(section);
@@ -68,8 +68,8 @@ public final class JaasFile {
         } catch (SecurityException e) {
             // its text repeats what stands there, which may be a password
             Matcher line = NUMBER.matcher(String.valueOf(e.getMessage()));
-            throw new IOException(
-                    file + " is no JAAS file" + (line.find() ? ": look around line " + line.group() : ""));
+            throw new IOException(file + " is not a valid JAAS file"
+                    + (line.find() ? ": syntax error near line " + line.group() : ""));
         }
     }
 }

@@ -135,13 +135,13 @@ record Kind<T>(
     }
 
     static Kind<PeerAddress> hostAndPort() {
-        return new Kind<>("a host and a port, as siem.example:6514", Form.QUOTED, PeerAddress::parse);
+        return new Kind<>("a host and port, such as siem.example:6514", Form.QUOTED, PeerAddress::parse);
     }
 
     /** @param charsMin a shorter text is refused */
     static Kind<String> text(int charsMin, int charsMax) {
         return text(
-                "a text of " + charsMin + " to " + charsMax + " characters",
+                "a string of " + charsMin + " to " + charsMax + " characters",
                 Form.QUOTED,
                 text -> text.length() >= charsMin && text.length() <= charsMax);
     }
@@ -157,7 +157,7 @@ record Kind<T>(
     /** The form that ACLs of ZooKeeper's scheme digest use. */
     static Kind<String> digest() {
         return text(
-                "user:digest, the digest 28 characters of Base64",
+                "user:digest, where the digest is 28 characters of Base64",
                 Form.QUOTED,
                 text -> text.matches("[^:\\s]+:[A-Za-z0-9+/]{27}="));
     }
@@ -176,7 +176,7 @@ record Kind<T>(
     }
 
     static Kind<Path> path() {
-        return new Kind<>("the path of a file or directory", Form.QUOTED, text -> {
+        return new Kind<>("a file or directory path", Form.QUOTED, text -> {
             if (text.isEmpty()) {
                 throw new IllegalArgumentException();
             }
@@ -189,7 +189,7 @@ record Kind<T>(
     }
 
     static Kind<Set<String>> words() {
-        return new Kind<>("a list of words of four letters, or *", Form.LIST, text -> {
+        return new Kind<>("a list of four-letter commands, or *", Form.LIST, text -> {
             Set<String> words = new LinkedHashSet<>();
             for (String word : text.isEmpty() ? new String[0] : text.split("\\s*,\\s*", -1)) {
                 if (!word.matches("[a-z]{4}|\\*")) {
@@ -202,7 +202,7 @@ record Kind<T>(
     }
 
     static Kind<Set<String>> proxies() {
-        return new Kind<>("a list of addresses, as 10.0.0.5, and networks, as 10.0.0.0/8", Form.LIST, text -> {
+        return new Kind<>("a list of IP addresses and CIDR ranges, such as 10.0.0.5 or 10.0.0.0/8", Form.LIST, text -> {
             Set<String> networks =
                     text.isBlank() ? Set.of() : Set.copyOf(List.of(text.strip().split("\\s*,\\s*")));
             TrustedProxies.of(networks); // refuses what is neither
@@ -224,14 +224,14 @@ record Kind<T>(
         return Arrays.stream(OtherCenter.values())
                 .filter(center -> center.word().equals(word))
                 .findFirst()
-                .orElseThrow(() -> new WrongPart("\"" + word + "\" is none of them"));
+                .orElseThrow(() -> new WrongPart("\"" + word + "\" is not one of them"));
     }
 
     /** Which limits of the audit trail differ from {@link #AUDIT_LIMITS}. */
     static Kind<Map<AuditKind, Integer>> auditLimits() {
         return new Kind<>(
-                "a list of kinds of records, each with a number up to " + AUDIT_LIMIT_MAX
-                        + ", as administration=50000: " + AuditKind.allWords(),
+                "a list of KIND=COUNT pairs such as administration=50000, with counts up to " + AUDIT_LIMIT_MAX
+                        + " and these kinds: " + AuditKind.allWords(),
                 Form.MAP,
                 text -> {
                     Map<AuditKind, Integer> limits = AuditKind.usualLimits();
@@ -244,18 +244,16 @@ record Kind<T>(
         String[] sides = part.split("\\s*=\\s*", 2);
         AuditKind kind = AuditKind.of(sides[0]);
         if (kind == null) {
-            throw new WrongPart("\"" + sides[0] + "\" is none of them");
+            throw new WrongPart("\"" + sides[0] + "\" is not one of them");
         } else if (sides.length < 2 || !sides[1].matches("\\d{1,7}") || Integer.parseInt(sides[1]) > AUDIT_LIMIT_MAX) {
-            throw new WrongPart("\"" + part + "\" does not end with = and such a number");
+            throw new WrongPart("\"" + part + "\" has no valid count");
         }
         limits.put(kind, Integer.parseInt(sides[1]));
     }
 
     static Kind<SortedMap<String, URI>> addresses() {
         return new Kind<>(
-                "a list of names, each with an address, as staging=https://latchkey.staging.example:8080",
-                Form.MAP,
-                text -> {
+                "a list of NAME=URL pairs, such as staging=https://latchkey.staging.example:8080", Form.MAP, text -> {
                     SortedMap<String, URI> addresses = new TreeMap<>();
                     parts(text).forEach(part -> addAddress(part, addresses));
                     return addresses;
@@ -265,10 +263,11 @@ record Kind<T>(
     private static void addAddress(String part, SortedMap<String, URI> addresses) {
         String[] sides = part.split("\\s*=\\s*", 2);
         if (sides.length < 2 || !sides[0].matches("[A-Za-z0-9][A-Za-z0-9._-]{0,39}")) {
-            throw new WrongPart("\"" + part + "\" does not begin with a name of 1 to 40 letters, digits, dots, hyphens"
-                    + " or underscores, and =");
+            throw new WrongPart(
+                    "\"" + part
+                            + "\" must start with a name of 1 to 40 letters, digits, dots, hyphens or underscores, followed by =");
         } else if (addresses.put(sides[0], address(sides[1])) != null) {
-            throw new WrongPart("two clusters are called " + sides[0]);
+            throw new WrongPart("duplicate cluster name " + sides[0]);
         }
     }
 
@@ -280,17 +279,17 @@ record Kind<T>(
                 return address;
             }
         } catch (IllegalArgumentException e) {
-            throw new WrongPart("\"" + text + "\" is no address: " + e.getMessage());
+            throw new WrongPart("\"" + text + "\" is not a valid URL: " + e.getMessage());
         }
-        throw new WrongPart("\"" + text + "\" is no address that begins with https:// or http:// and a host, without a"
-                + " user, ? or #");
+        throw new WrongPart("\"" + text
+                + "\" must be an http:// or https:// URL with a host and without user info, query or fragment");
     }
 
     /** Text: {@code 1=host:port, 2=host:port observer}. */
     static Kind<SortedMap<Integer, ServerEntry>> servers() {
         return new Kind<>(
-                "a server list: ids from 1 to 254, each once, each with " + ServerEntry.FORM
-                        + ", separated by commas; for example 1=host1:2888,2=host2:2888",
+                "a comma-separated list of servers with unique IDs from 1 to 254, each with " + ServerEntry.FORM
+                        + "; for example 1=host1:2888,2=host2:2888",
                 Form.MAP,
                 Kind::parseServers);
     }
@@ -304,11 +303,11 @@ record Kind<T>(
             ServerEntry other = servers.put(id, server);
             // the same again does no harm: whoever adds himself to a list need not look whether he is in it
             if (other != null && !other.equals(server)) {
-                throw new WrongPart("two servers have id " + id);
+                throw new WrongPart("duplicate server ID " + id);
             }
         }
         if (servers.values().stream().allMatch(ServerEntry::observer)) {
-            throw new WrongPart("all servers are observers, so none has a vote");
+            throw new WrongPart("all servers are observers; at least one must be a voter");
         }
         return servers;
     }
@@ -317,11 +316,11 @@ record Kind<T>(
         try {
             int id = Integer.parseInt(entry.substring(0, Math.max(0, equals)).strip());
             if (id < 1 || id > 254) {
-                throw new WrongPart("id " + id + " is not in 1 to 254");
+                throw new WrongPart("ID " + id + " is not between 1 and 254");
             }
             return id;
         } catch (NumberFormatException e) {
-            throw new WrongPart("\"" + entry.strip() + "\" does not begin with an id and =");
+            throw new WrongPart("\"" + entry.strip() + "\" must start with a server ID and =");
         }
     }
 
@@ -334,7 +333,7 @@ record Kind<T>(
             }
             return server;
         } catch (IllegalArgumentException e) {
-            throw new WrongPart("server " + id + " has \"" + text.strip() + "\", which is not of that form");
+            throw new WrongPart("server " + id + " has the invalid address \"" + text.strip() + "\"");
         }
     }
 

@@ -25,7 +25,7 @@ final class Problems {
     void wrong(Setting<?> setting, SourcedValue given, String why) {
         if (given.source() == Source.ENVIRONMENT && given.text().isBlank()) {
             // not the same as unset: a variable that was meant to bring a list of servers or a certificate did not
-            add(given.place() + " is empty: unset it, or give it " + setting.expected());
+            add(given.place() + " is empty; unset it, or set it to " + setting.expected());
             return;
         }
         String shown = setting.secret() ? "the value" : "\"" + given.text() + "\"";

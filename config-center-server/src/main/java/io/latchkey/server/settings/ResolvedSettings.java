@@ -41,7 +41,7 @@ public final class ResolvedSettings {
     public <T> T get(Setting<T> setting) {
         T value = find(setting);
         if (value == null) {
-            throw new IllegalArgumentException(setting + " may have no value: use find");
+            throw new IllegalArgumentException(setting + " is optional; use find()");
         }
         return value;
     }

@@ -30,106 +30,119 @@ public final class Settings {
     private static final List<Setting<?>> DECLARED = new ArrayList<>();
 
     public static final Setting<Integer> ID =
-            setting("id", Kind.small(1, 254), "1", "this server's id in peers.servers");
+            setting("id", Kind.small(1, 254), "1", "ID of this server in peers.servers");
 
     public static final Setting<Path> DATA_DIR =
-            setting("data.dir", Kind.path(), "data", "directory of journal and snapshots; made when it is missing");
+            setting("data.dir", Kind.path(), "data", "directory for the journal and snapshots; created if missing");
     public static final Setting<Path> LOG_DIR =
-            path("data.logDir", "directory of the journal, if on another disk than data.dir");
+            path("data.logDir", "separate directory for the journal, for example on a dedicated disk");
     public static final Setting<Long> FREE_BYTES_MIN = setting(
             "data.freeBytesMin",
             Kind.whole(0, 1L << 50),
-            "with less free space on the disk clients can only read; 0 for no limit. Usually a tenth of the"
-                    + " disk, at most 256 MiB");
+            "minimum free disk space in bytes, below which the server is read-only; 0 disables the check."
+                    + " Defaults to a tenth of the disk, at most 256 MiB");
     public static final Setting<Boolean> IGNORE_ZOOKEEPER = flag(
             "data.ignoreZooKeeper",
             false,
-            "start with an empty tree although data of Apache ZooKeeper is in the same place");
+            "start with empty data even if the directory contains Apache ZooKeeper data");
 
-    public static final Setting<String> CLIENT_ADDRESS =
-            setting("client.address", Kind.host(), "127.0.0.1", "address for clients; 0.0.0.0: all of this machine");
+    public static final Setting<String> CLIENT_ADDRESS = setting(
+            "client.address", Kind.host(), "127.0.0.1", "bind address of the client port; 0.0.0.0 for all interfaces");
     public static final Setting<Integer> CLIENT_PORT = setting(
             "client.port",
             Kind.port().orNone(),
             "2181",
-            "port for clients without TLS; 0: any that is free; none: only client.tlsPort");
+            "plaintext client port; 0 picks a free port, none disables it");
     public static final Setting<Integer> CLIENT_MAX_PER_ADDRESS = setting(
-            "client.maxPerAddress", Kind.small(0, 1_000_000), "60", "connections from one address; 0: no limit");
-    public static final Setting<Integer> CLIENT_FRAME_BYTES_MAX =
-            setting("client.frameBytesMax", Kind.small(4_096, MIB), "1048575", "longest request of a client, in bytes");
+            "client.maxPerAddress",
+            Kind.small(0, 1_000_000),
+            "60",
+            "maximum connections per IP address; 0 for unlimited");
+    public static final Setting<Integer> CLIENT_FRAME_BYTES_MAX = setting(
+            "client.frameBytesMax", Kind.small(4_096, MIB), "1048575", "maximum size of a client request, in bytes");
     public static final Setting<Integer> CLIENT_TICK_TIME_MS = setting(
-            "client.tickTimeMs", Kind.small(10, DAY_MS), "2000", "what bounds of session timeouts are derived from");
-    public static final Setting<Integer> CLIENT_MIN_SESSION_TIMEOUT_MS =
-            setting("client.minSessionTimeoutMs", Kind.small(1, DAY_MS), "shortest session timeout; else 2 tickTimeMs");
-    public static final Setting<Integer> CLIENT_MAX_SESSION_TIMEOUT_MS =
-            setting("client.maxSessionTimeoutMs", Kind.small(1, DAY_MS), "longest session timeout; else 20 tickTimeMs");
-    public static final Setting<Set<String>> CLIENT_FOUR_LETTER_WORDS = setting(
-            "client.fourLetterWords", Kind.words(), "srvr", "commands of four letters that are answered; *: all");
+            "client.tickTimeMs",
+            Kind.small(10, DAY_MS),
+            "2000",
+            "base unit for the default session timeout range, in milliseconds");
+    public static final Setting<Integer> CLIENT_MIN_SESSION_TIMEOUT_MS = setting(
+            "client.minSessionTimeoutMs",
+            Kind.small(1, DAY_MS),
+            "minimum session timeout, in milliseconds; defaults to 2 x tickTimeMs");
+    public static final Setting<Integer> CLIENT_MAX_SESSION_TIMEOUT_MS = setting(
+            "client.maxSessionTimeoutMs",
+            Kind.small(1, DAY_MS),
+            "maximum session timeout, in milliseconds; defaults to 20 x tickTimeMs");
+    public static final Setting<Set<String>> CLIENT_FOUR_LETTER_WORDS =
+            setting("client.fourLetterWords", Kind.words(), "srvr", "enabled four-letter commands; * enables all");
     public static final Setting<String> CLIENT_SUPER_DIGEST = secret(
-            "client.superDigest", Kind.digest(), "user:base64(sha1(user:password)) of the user to whom no ACL applies");
+            "client.superDigest",
+            Kind.digest(),
+            "user:base64(sha1(user:password)) of the super user, who bypasses ACLs");
     public static final Setting<Boolean> CLIENT_TIMES_TO_LIVE =
-            flag("client.timesToLive", true, "whether clients may make nodes with a time to live");
+            flag("client.timesToLive", true, "allow clients to create TTL znodes");
     public static final Setting<Boolean> CLIENT_ENFORCE_QUOTA =
-            flag("client.enforceQuota", false, "whether writes beyond a hard quota are refused");
+            flag("client.enforceQuota", false, "reject writes that exceed a hard quota");
     public static final Setting<Boolean> CLIENT_READ_ONLY_MODE = flag(
-            "client.readOnlyMode", false, "whether clients that allow it may read while this server has no leader");
+            "client.readOnlyMode",
+            false,
+            "serve reads to clients that allow read-only mode while this server has no leader");
     public static final Setting<Boolean> CLIENT_RECONFIG =
-            flag("client.reconfig", true, "whether the super user may change the members by reconfig");
-    public static final Setting<Boolean> CLIENT_SKIP_ACL = flag(
-            "client.skipAcl", false, "whether to ignore all ACLs, so that every client may read and change everything");
+            flag("client.reconfig", true, "allow the super user to change the membership with reconfig");
+    public static final Setting<Boolean> CLIENT_SKIP_ACL =
+            flag("client.skipAcl", false, "skip all ACL checks, so that every client can read and write everything");
     public static final Setting<Integer> CLIENT_NEW_PER_SECOND_MAX = setting(
             "client.newPerSecondMax",
             Kind.small(0, 1_000_000),
             "0",
-            "connections that may come in a second, on average; 0: no limit");
+            "maximum average rate of new connections per second; 0 for unlimited");
     public static final Setting<Boolean> CLIENT_SIGN_IN_REQUIRED = flag(
             "client.signInRequired",
             false,
-            "whether to refuse clients that have not signed in; first check in the list of sessions which do not");
+            "reject unauthenticated clients; check the session list for such clients first");
     public static final Setting<Path> CLIENT_JAAS_FILE = path(
             "client.jaasFile",
-            "JAAS file of a ZooKeeper: its users (user_bob=...) sign in by SASL, for ACLs; read at the start");
+            "ZooKeeper JAAS file whose users (user_bob=...) authenticate with SASL for ACLs; read at startup");
     public static final Setting<String> CLIENT_JAAS_SECTION = setting(
-            "client.jaasSection", Kind.text(1, 1_024), "Server", "the section of client.jaasFile that has them");
-    public static final Setting<Integer> CLIENT_TLS_PORT = setting(
-            "client.tlsPort",
-            Kind.port(),
-            "port for clients that speak TLS, beside client.port; without it there is none");
+            "client.jaasSection", Kind.text(1, 1_024), "Server", "section of client.jaasFile that defines the users");
+    public static final Setting<Integer> CLIENT_TLS_PORT =
+            setting("client.tlsPort", Kind.port(), "TLS client port, in addition to client.port; disabled if unset");
     public static final Setting<String> CLIENT_TLS_ADDRESS =
-            setting("client.tlsAddress", Kind.host(), "address of client.tlsPort; else that of client.port");
+            setting("client.tlsAddress", Kind.host(), "bind address of client.tlsPort; defaults to client.address");
     public static final Certificate CLIENT_TLS_CERTIFICATE = certificate(
-            "client.tls", "PEM, PKCS#12 or JKS: certificate for client.tlsPort; else that of http.tlsCertificate");
+            "client.tls",
+            "server certificate for client.tlsPort (PEM, PKCS#12 or JKS); defaults to http.tlsCertificate");
     public static final Authority CLIENT_TLS_AUTHORITY =
-            authority("client.tlsAuthority", "PEM, PKCS#12 or JKS: who must have signed the certificates of clients");
+            authority("client.tlsAuthority", "CA certificates for verifying client certificates (PEM, PKCS#12 or JKS)");
     public static final Setting<Path> CLIENT_TLS_REVOKED = revoked("client.tls");
     public static final Setting<Boolean> CLIENT_TLS_REVOKED_STRICT = flag(
             "client.tlsRevokedStrict",
             false,
-            "whether client.tlsRevoked needs a current list of each authority: else its certificates are refused");
+            "reject certificates of any CA that has no current CRL in client.tlsRevoked");
     public static final Setting<String> CLIENT_TLS_CLIENT_AUTH = setting(
             "client.tlsClientAuth",
             Kind.oneOf("none", "want", "need"),
             "none",
-            "whether clients are asked for a certificate (want), and refused without (need)");
+            "client certificate mode: want requests a certificate, need requires one");
     public static final Setting<String> CLIENT_TLS_USER = setting(
             "client.tlsUser",
             Kind.oneOf("commonName", "dnsName", "email", "none"),
             "commonName",
-            "which name in a client's certificate is the user who signs in by it, here and at http.port");
+            "certificate field that holds the user name, on the client port and the HTTP port");
 
     public static final Setting<Boolean> HTTP_ENABLED =
-            flag("http.enabled", true, "whether to serve HTTP API and admin UI");
+            flag("http.enabled", true, "serve the HTTP API and the admin UI");
     public static final Setting<String> HTTP_ADDRESS = setting(
             "http.address",
             Kind.host(),
             "127.0.0.1",
-            "address of HTTP API and admin UI; beyond loopback with TLS and users only");
+            "bind address of the HTTP API and admin UI; a non-loopback address requires TLS and users");
     public static final Setting<Integer> HTTP_PORT =
-            setting("http.port", Kind.port(), "8080", "port of HTTP API and admin UI; 0: any that is free");
+            setting("http.port", Kind.port(), "8080", "port of the HTTP API and admin UI; 0 picks a free port");
     public static final Setting<Integer> HTTP_HEALTH_PORT = setting(
             "http.healthPort",
             Kind.port(),
-            "port that answers /livez and /readyz alone, to everybody and in clear text; without it there is none");
+            "unauthenticated plaintext port that serves only /livez and /readyz; disabled if unset");
     public static final Setting<Integer> HTTP_CONNECTIONS_MAX = setting(
             "http.connectionsMax",
             Kind.small(1, 10_000_000),
@@ -141,68 +154,66 @@ public final class Settings {
                     + " http.connectionsMax");
     public static final Setting<Path> HTTP_ADMIN_KEY_FILE = path(
             "http.adminKeyFile",
-            "file with the key without which nobody takes locks away or changes members; without it, the server"
-                    + " makes one: admin.key in data.dir");
-    public static final Setting<String> HTTP_ADMIN_KEY = secret("http.adminKey", "the key");
+            "file containing the admin key, which is required for operations such as force-release and"
+                    + " membership changes; by default the server generates admin.key in data.dir");
+    public static final Setting<String> HTTP_ADMIN_KEY = secret("http.adminKey", "the admin key");
     public static final Setting<Boolean> HTTP_ADMIN_KEY_REQUIRED = flag(
             "http.adminKeyRequired",
             true,
-            "whether that takes the key; false: everybody who can log in to the machine may do it");
+            "require the admin key; if false, any local user can perform those operations");
     public static final Certificate HTTP_TLS_CERTIFICATE = certificate(
-            "http.tls", "PEM, PKCS#12 or JKS: certificate of this server; HTTP API and admin UI speak TLS then");
+            "http.tls", "server certificate (PEM, PKCS#12 or JKS); enables TLS for the HTTP API and admin UI");
     public static final Setting<Boolean> HTTP_INSECURE = flag(
             "http.insecure",
             false,
-            "whether passwords and values may pass the network in clear text, at other addresses than loopback");
-    public static final Setting<Path> HTTP_AUDIT_FILE = path(
-            "http.auditFile",
-            "file that gets a line of JSON for each record of the audit trail, for those who collect logs");
+            "allow plaintext HTTP on non-loopback addresses, which exposes passwords and values");
+    public static final Setting<Path> HTTP_AUDIT_FILE =
+            path("http.auditFile", "file to which audit records are appended as JSON lines");
     public static final Setting<Map<AuditKind, Integer>> HTTP_AUDIT_KEEP = setting(
             "http.auditKeep",
             Kind.auditLimits(),
             Kind.AUDIT_LIMITS,
-            "how many older records of a kind are kept beside the newest 10000 of the audit trail; the same on"
+            "number of audit records to retain per kind, in addition to the newest 10000; must be the same on"
                     + " all servers");
-    public static final Setting<PeerAddress> HTTP_AUDIT_SYSLOG = setting(
-            "http.auditSyslog",
-            Kind.hostAndPort(),
-            "collector that gets each record of the audit trail by syslog over TLS");
+    public static final Setting<PeerAddress> HTTP_AUDIT_SYSLOG =
+            setting("http.auditSyslog", Kind.hostAndPort(), "syslog collector that receives the audit log over TLS");
     public static final Setting<Path> HTTP_AUDIT_SYSLOG_AUTHORITY = path(
             "http.auditSyslogAuthority",
-            "PEM, PKCS#12 or JKS: who has signed the collector's certificate; else those whom Java trusts");
-    public static final Certificate HTTP_AUDIT_SYSLOG_CERTIFICATE = certificate(
-            "http.auditSyslog", "PEM, PKCS#12 or JKS: certificate to show to the collector, if it asks for one");
+            "CA certificates for verifying the collector (PEM, PKCS#12 or JKS); defaults to the JVM truststore");
+    public static final Certificate HTTP_AUDIT_SYSLOG_CERTIFICATE =
+            certificate("http.auditSyslog", "client certificate to present to the collector (PEM, PKCS#12 or JKS)");
     public static final Authority HTTP_TLS_AUTHORITY = authority(
             "http.tlsAuthority",
-            "PEM, PKCS#12 or JKS: who has signed the certificates of programs that sign in by one");
+            "CA certificates for verifying client certificates on the HTTP port (PEM, PKCS#12 or JKS)");
     public static final Setting<Path> HTTP_TLS_REVOKED = revoked("http.tls");
     public static final Setting<Set<String>> HTTP_PROXIES = setting(
             "http.proxies",
             Kind.proxies(),
             "",
-            "proxies, by address or network, whose X-Forwarded-For and X-Forwarded-Proto count");
+            "IP addresses or CIDR ranges of proxies whose X-Forwarded-For and X-Forwarded-Proto headers are"
+                    + " trusted");
     /** All that {@link #HTTP_CLIENTS_OF} can have. */
     public static final String ALL_CENTERS = OtherCenter.allWords();
 
     public static final Setting<Set<OtherCenter>> HTTP_CLIENTS_OF =
-            setting("http.clientsOf", Kind.centers(), "", "other configuration centers, whose clients are served too");
+            setting("http.clientsOf", Kind.centers(), "", "other configuration centers whose clients are also served");
     public static final Setting<Path> HTTP_APOLLO_KEY_FILE = path(
             "http.apolloKeyFile",
-            "file with a secret, the same on all servers: of it the secrets of Apollo's clients are made");
-    public static final Setting<String> HTTP_APOLLO_KEY = secret("http.apolloKey", "the secret");
+            "file containing the master secret from which Apollo access keys are derived; must be the same on"
+                    + " all servers");
+    public static final Setting<String> HTTP_APOLLO_KEY = secret("http.apolloKey", "the master secret");
     public static final Setting<Integer> HTTP_NACOS_GRPC_PORT = setting(
             "http.nacosGrpcPort",
             Kind.port(),
-            "port of Nacos' clients from version 2 on, if http.clientsOf has them; 0: any that is free. Usually"
-                    + " http.port + 1000, where they look for it");
+            "gRPC port for Nacos 2.x and later clients, if enabled in http.clientsOf; 0 picks a free port."
+                    + " Defaults to http.port + 1000, where clients expect it");
     public static final Setting<SortedMap<String, URI>> HTTP_OTHER_CLUSTERS = setting(
             "http.otherClusters",
             Kind.addresses(),
-            "clusters whose namespaces the admin UI shows beside those of this one, each with the address of its"
-                    + " own UI");
+            "other clusters whose namespaces the admin UI also shows, as NAME=URL");
     public static final Setting<Path> HTTP_OTHER_CLUSTERS_AUTHORITY = path(
             "http.otherClustersAuthority",
-            "PEM or JKS: who has signed their certificates; else those whom Java trusts");
+            "CA certificates for verifying the other clusters (PEM or JKS); defaults to the JVM truststore");
     public static final Setting<Integer> HTTP_STRICT_SECONDS = setting(
             "http.strictTransportSeconds",
             Kind.small(0, Integer.MAX_VALUE),
@@ -212,132 +223,156 @@ public final class Settings {
             "http.signInIdleMs",
             Kind.small(0, DAY_MS),
             "3600000",
-            "after so long without use a browser has to sign in again; 0: only 12 hours after it has; the same"
-                    + " on all servers");
+            "idle timeout of a browser login, in milliseconds; 0 applies only the 12-hour maximum lifetime; must"
+                    + " be the same on all servers");
     public static final Setting<Integer> HTTP_TOKEN_DAYS = setting(
             "http.tokenDays",
             Kind.small(1, TokenLives.DAYS_MAX),
             "365",
-            "days after which a new token ends whose maker does not say when; the same on all servers");
+            "default lifetime of new access tokens, in days; must be the same on all servers");
     public static final Setting<Integer> HTTP_TOKEN_DAYS_MAX = setting(
             "http.tokenDaysMax",
             Kind.small(0, TokenLives.DAYS_MAX),
             "0",
-            "days that a new token lives at most; 0: as its maker wants, also without an end; the same on all servers");
+            "maximum lifetime of new access tokens, in days; 0 allows non-expiring tokens; must be the same on"
+                    + " all servers");
     public static final Setting<Integer> HTTP_PASSWORD_ROUNDS = setting(
             "http.passwordRounds",
             Kind.small(10_000, 100_000_000),
             "600000",
-            "rounds of PBKDF2 for new passwords: what a guess costs, and a sign-in too");
+            "PBKDF2 iterations for new passwords; higher values slow down both guessing and sign-in");
     public static final Setting<String> HTTP_URL = setting(
             "http.url",
             Kind.text(8, 1_024),
-            "where people reach the servers, as https://config.example:8080; a provider sends them back there");
-    public static final Setting<String> HTTP_OIDC_ISSUER =
-            setting("http.oidcIssuer", Kind.text(8, 1_024), "address of an OpenID Connect provider to sign in with");
+            "public URL of the admin UI, such as https://config.example:8080; used for the OpenID Connect"
+                    + " redirect");
+    public static final Setting<String> HTTP_OIDC_ISSUER = setting(
+            "http.oidcIssuer", Kind.text(8, 1_024), "issuer URL of the OpenID Connect provider for single sign-on");
     public static final Setting<String> HTTP_OIDC_TENANTS = setting(
-            "http.oidcTenants", Kind.text(0, 10_000), "", "ids of those let in, if that is Entra's for all companies");
+            "http.oidcTenants",
+            Kind.text(0, 10_000),
+            "",
+            "allowed tenant IDs, for a multi-tenant Microsoft Entra issuer");
     public static final Setting<String> HTTP_OIDC_CLIENT_ID =
-            setting("http.oidcClientId", Kind.text(1, 1_024), "how the provider calls these servers");
+            setting("http.oidcClientId", Kind.text(1, 1_024), "OpenID Connect client ID");
     public static final Setting<Path> HTTP_OIDC_CLIENT_SECRET_FILE =
-            path("http.oidcClientSecretFile", "file with the secret that the provider has given to them");
-    public static final Setting<String> HTTP_OIDC_CLIENT_SECRET = secret("http.oidcClientSecret", "the secret");
+            path("http.oidcClientSecretFile", "file containing the OpenID Connect client secret");
+    public static final Setting<String> HTTP_OIDC_CLIENT_SECRET = secret("http.oidcClientSecret", "the client secret");
     public static final Setting<String> HTTP_OIDC_ROLES = setting(
             "http.oidcRoles",
             Kind.text(0, 100_000),
             "",
-            "roles of the provider's groups, as developers=editor, \"CN=ops,DC=company\"=admin");
-    public static final Setting<String> HTTP_OIDC_NAME_CLAIM = setting(
-            "http.oidcNameClaim", Kind.text(1, 100), "preferred_username", "claim with the name that people have here");
+            "mapping from provider groups to roles, such as developers=editor, \"CN=ops,DC=company\"=admin");
+    public static final Setting<String> HTTP_OIDC_NAME_CLAIM =
+            setting("http.oidcNameClaim", Kind.text(1, 100), "preferred_username", "claim that holds the user name");
     public static final Setting<String> HTTP_OIDC_GROUPS_CLAIM = setting(
-            "http.oidcGroupsClaim", Kind.text(1, 300), "groups", "claim with their groups, as realm_access.roles");
+            "http.oidcGroupsClaim",
+            Kind.text(1, 300),
+            "groups",
+            "claim that holds the groups, such as realm_access.roles");
     public static final Setting<String> HTTP_OIDC_SCOPES = setting(
             "http.oidcScopes",
             Kind.text(1, 1_024),
-            "what to ask the provider for, as openid profile; else those of openid, profile, email, groups that"
-                    + " it has");
+            "scopes to request, such as openid profile; defaults to those of openid, profile, email and groups"
+                    + " that the provider supports");
     public static final Setting<Integer> HTTP_OIDC_TOKEN_DAYS = setting(
             "http.oidcTokenDays",
             Kind.small(0, TokenLives.DAYS_MAX),
             "7",
-            "days after somebody's last sign-in with the provider when his own tokens end; 0: never; the same on"
-                    + " all servers");
+            "days after a user's last single sign-on until their personal tokens expire; 0 for never; must be"
+                    + " the same on all servers");
     public static final Authority HTTP_OIDC_AUTHORITY = authority(
             "http.oidcAuthority",
-            "PEM, PKCS#12 or JKS: who signs the provider's certificate; else those whom Java trusts");
+            "CA certificates for verifying the identity provider (PEM, PKCS#12 or JKS); defaults to the JVM"
+                    + " truststore");
 
     public static final Setting<SortedMap<Integer, ServerEntry>> PEERS_SERVERS = setting(
             "peers.servers",
             Kind.servers(),
-            "all servers at first: id=host:port, separated by commas; else this one alone");
+            "initial members as comma-separated id=host:port; defaults to a single server");
     public static final Setting<String> PEERS_ADDRESS = setting(
-            "peers.address", Kind.host(), "address to listen on for peers; else the host of this server's entry");
+            "peers.address", Kind.host(), "bind address of the peer port; defaults to the host in this server's entry");
     public static final Setting<String> PEERS_CLUSTER = setting(
             "peers.cluster",
             Kind.name(PeerCredentials.CLUSTER_CHARS_MAX),
-            "name of the cluster, the same on all servers");
+            "cluster name; must be the same on all servers");
     public static final Setting<Path> PEERS_SECRET_FILE =
-            path("peers.secretFile", "file with the secret that all servers share");
-    public static final Setting<String> PEERS_SECRET = secret("peers.secret", "the secret");
-    public static final Certificate PEERS_TLS_CERTIFICATE =
-            certificate("peers.tls", "PEM, PKCS#12 or JKS: certificate of this server; links use mutual TLS then");
+            path("peers.secretFile", "file containing the shared secret that authenticates peers");
+    public static final Setting<String> PEERS_SECRET = secret("peers.secret", "the shared secret");
+    public static final Certificate PEERS_TLS_CERTIFICATE = certificate(
+            "peers.tls", "this server's certificate (PEM, PKCS#12 or JKS); enables mutual TLS between peers");
     public static final Authority PEERS_TLS_AUTHORITY =
-            authority("peers.tlsAuthority", "PEM, PKCS#12 or JKS: who must have signed the certificates of peers");
+            authority("peers.tlsAuthority", "CA certificates for verifying peers (PEM, PKCS#12 or JKS)");
     public static final Setting<Path> PEERS_TLS_REVOKED = revoked("peers.tls");
     public static final Setting<Boolean> PEERS_INSECURE =
-            flag("peers.insecure", false, "whether peers on other machines need not prove who they are");
+            flag("peers.insecure", false, "allow unauthenticated peers on other machines");
     public static final Setting<Integer> PEERS_FRAME_BYTES_MAX = setting(
             "peers.frameBytesMax",
             Kind.small(PeerTransport.FRAME_BYTES_MAX, 256 * MIB),
             "16777216",
-            "longest frame between servers, in bytes");
+            "maximum size of a peer frame, in bytes");
     public static final Setting<Long> PEERS_UNSENT_BYTES_MAX = setting(
             "peers.unsentBytesMax",
             Kind.whole(MIB, 64L << 30),
             "268435456",
-            "what a server may leave unread before its link is broken, in bytes");
+            "maximum unsent bytes per peer before the link is reset");
 
     public static final Setting<Integer> ENGINE_TICK_MS = setting(
-            "engine.tickMs", Kind.small(1, 1_000), "20", "the engine's measure of time; the same on all servers");
+            "engine.tickMs",
+            Kind.small(1, 1_000),
+            "20",
+            "engine tick interval, in milliseconds; must be the same on all servers");
     public static final Setting<Integer> ENGINE_INIT_LIMIT_MS = setting(
-            "engine.initLimitMs", Kind.small(100, DAY_MS), "10000", "silence after which synchronizing is given up");
-    public static final Setting<Integer> ENGINE_SYNC_LIMIT_MS = setting(
-            "engine.syncLimitMs", Kind.small(100, DAY_MS), "1500", "silence after which servers give each other up");
+            "engine.initLimitMs",
+            Kind.small(100, DAY_MS),
+            "10000",
+            "inactivity timeout while a follower synchronizes, in milliseconds");
+    public static final Setting<Integer> ENGINE_SYNC_LIMIT_MS =
+            setting("engine.syncLimitMs", Kind.small(100, DAY_MS), "1500", "peer heartbeat timeout, in milliseconds");
     public static final Setting<Integer> ENGINE_EVENT_LOOPS = setting(
             "engine.eventLoops",
             Kind.small(1, 64),
-            "threads that serve clients, HTTP and peers; else half of the processors, 8 at most");
+            "number of event loop threads for clients, HTTP and peers; defaults to half the processors, at most 8");
     public static final Setting<Integer> ENGINE_PENDING_MAX =
-            setting("engine.pendingMax", Kind.small(1, 10_000_000), "20000", "writes that may wait for their commit");
-    public static final Setting<Long> ENGINE_PENDING_BYTES_MAX =
-            setting("engine.pendingBytesMax", Kind.whole(MIB, 64L << 30), "67108864", "what they may weigh, in bytes");
+            setting("engine.pendingMax", Kind.small(1, 10_000_000), "20000", "maximum number of uncommitted writes");
+    public static final Setting<Long> ENGINE_PENDING_BYTES_MAX = setting(
+            "engine.pendingBytesMax",
+            Kind.whole(MIB, 64L << 30),
+            "67108864",
+            "maximum total size of uncommitted writes, in bytes");
     public static final Setting<Integer> ENGINE_SNAPSHOT_TXNS = setting(
-            "engine.snapshotTxns", Kind.small(1, Integer.MAX_VALUE), "100000", "transactions between two snapshots");
-    public static final Setting<Long> ENGINE_SNAPSHOT_BYTES =
-            setting("engine.snapshotBytes", Kind.whole(1, 1L << 40), "134217728", "or so many bytes of transactions");
+            "engine.snapshotTxns",
+            Kind.small(1, Integer.MAX_VALUE),
+            "100000",
+            "take a snapshot after this many transactions");
+    public static final Setting<Long> ENGINE_SNAPSHOT_BYTES = setting(
+            "engine.snapshotBytes",
+            Kind.whole(1, 1L << 40),
+            "134217728",
+            "take a snapshot after this many bytes of transactions");
     public static final Setting<Integer> ENGINE_SNAPSHOTS_KEPT =
-            setting("engine.snapshotsKept", Kind.small(1, 1_000), "3", "snapshots to keep");
+            setting("engine.snapshotsKept", Kind.small(1, 1_000), "3", "number of snapshots to retain");
     public static final Setting<Long> ENGINE_SNAPSHOT_WRITE_BYTES_PER_SECOND = setting(
             "engine.snapshotWriteBytesPerSecond",
             Kind.whole(MIB, 1L << 40),
             "16777216",
-            "how fast snapshots are written, so that writes have the disk");
+            "rate limit for writing snapshots, in bytes per second, which leaves disk bandwidth for the journal");
     public static final Setting<Long> ENGINE_SNAPSHOT_SEND_BYTES_PER_SECOND = setting(
             "engine.snapshotSendBytesPerSecond",
             Kind.whole(MIB, 1L << 40),
             "134217728",
-            "how fast one is sent to a server that lacks much");
+            "rate limit for sending a snapshot to a lagging server, in bytes per second");
     public static final Setting<Integer> ENGINE_CONTAINER_CHECK_MS = setting(
             "engine.containerCheckMs",
             Kind.small(1, DAY_MS),
             "60000",
-            "how often to look for empty containers, and for nodes whose time is over");
+            "interval between scans for empty containers and expired TTL znodes, in milliseconds");
     public static final Setting<Boolean> ENGINE_SHORT_EPOCHS = flag(
-            "engine.shortEpochs", false, "for tests: a new epoch every 255 transactions, at the end of its counter");
-    public static final Setting<Boolean> ENGINE_IO_URING = flag(
-            "engine.ioUring",
-            true,
-            "whether sockets, and the journal's small writes, use io_uring, where Linux allows it");
+            "engine.shortEpochs",
+            false,
+            "for testing: start a new epoch every 255 transactions, at the end of the counter range");
+    public static final Setting<Boolean> ENGINE_IO_URING =
+            flag("engine.ioUring", true, "use io_uring for sockets and small journal writes where Linux permits it");
 
     public static final List<Setting<?>> ALL = List.copyOf(DECLARED);
 
@@ -353,23 +388,22 @@ public final class Settings {
     private static Certificate certificate(String port, String help) {
         return new Certificate(
                 path(port + "Certificate", help),
-                path(port + "Key", "PEM file: its private key, if that is not in the same file"),
-                path(port + "PasswordFile", "file with the password of " + port + "Certificate or its key"),
+                path(port + "Key", "private key (PEM), if it is not in the certificate file"),
+                path(port + "PasswordFile", "file containing the password for " + port + "Certificate or its key"),
                 password(port + "Password"));
     }
 
     private static Authority authority(String name, String help) {
         return new Authority(
                 path(name, help),
-                path(name + "PasswordFile", "file with the password of " + name),
+                path(name + "PasswordFile", "file containing the password for " + name),
                 password(name + "Password"));
     }
 
     private static Setting<Path> revoked(String port) {
         return path(
                 port + "Revoked",
-                "file, or folder of files, PEM or DER: lists of certificates that " + port
-                        + "Authority has revoked (CRL)");
+                "CRL file, or directory of CRL files (PEM or DER), for the CAs in " + port + "Authority");
     }
 
     private static Setting<Path> path(String name, String help) {
@@ -382,12 +416,12 @@ public final class Settings {
 
     /** Of a file, chosen by the person who made that file. */
     private static Setting<String> password(String name) {
-        return secret(name, Kind.text(0, 1_024), "the password itself, instead of " + name + "File");
+        return secret(name, Kind.text(0, 1_024), "the password as a literal value, instead of " + name + "File");
     }
 
     /** Long enough that nobody can find it by trying, even with data that was recorded on the network. */
     private static Setting<String> secret(String name, String what) {
-        return secret(name, Kind.text(16, 1_024), what + " itself, instead of " + name + "File");
+        return secret(name, Kind.text(16, 1_024), what + " as a literal value, instead of " + name + "File");
     }
 
     private static Setting<String> secret(String name, Kind<String> kind, String help) {

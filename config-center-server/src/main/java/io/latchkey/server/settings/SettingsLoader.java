@@ -101,7 +101,7 @@ public final class SettingsLoader {
 
     private void noticeSeen(Setting<?> setting) {
         Setting<?> inFile = Settings.byName(setting.name() + "File");
-        notices.add(setting.flag() + ": every user of this machine can read it in the list of processes; use "
+        notices.add(setting.flag() + " is visible to all users of this machine in the process list; use "
                 + (inFile == null ? "" : inFile.flag() + " FILE or ") + setting.variable() + " instead");
     }
 
@@ -129,7 +129,7 @@ public final class SettingsLoader {
                 int alike = name.length() - Settings.ENVIRONMENT_PREFIX.length() - 1;
                 String suggestion = Suggestion.among(names, name, Math.min(2, alike));
                 if (!suggestion.isEmpty()) {
-                    notices.add(name + " in the environment is not a setting, and has no effect" + suggestion);
+                    notices.add("ignoring the unknown environment variable " + name + suggestion);
                 }
             }
         }
@@ -138,11 +138,12 @@ public final class SettingsLoader {
     private static String read(Path file) throws ConfigException {
         try {
             if (Files.size(file) > FILE_BYTES_MAX) {
-                throw new ConfigException(file + " has more than " + FILE_BYTES_MAX + " bytes: no configuration has");
+                throw new ConfigException(
+                        file + " exceeds the configuration file limit of " + FILE_BYTES_MAX + " bytes");
             }
             return SettingsText.read(file);
         } catch (NoSuchFileException e) {
-            throw new ConfigException("there is no file " + file.toAbsolutePath());
+            throw new ConfigException("file not found: " + file.toAbsolutePath());
         } catch (IOException e) {
             throw new ConfigException("cannot read " + file.toAbsolutePath() + ": " + FileTrouble.why(e));
         }
@@ -185,8 +186,8 @@ public final class SettingsLoader {
         }
         notices.addAll(cfg.notices);
         if (!cfg.withoutMeaning.isEmpty()) {
-            notices.add(name + ": these keys have no meaning here and are passed over: "
-                    + String.join(", ", cfg.withoutMeaning) + encryptionNotice(cfg));
+            notices.add(name + ": ignoring unsupported keys: " + String.join(", ", cfg.withoutMeaning)
+                    + encryptionNotice(cfg));
         }
         return cfg.found;
     }
@@ -200,7 +201,7 @@ public final class SettingsLoader {
         }
         return security.isEmpty()
                 ? ""
-                : ". Nothing is encrypted or authenticated because of " + String.join(", ", security);
+                : ". No encryption or authentication is enabled by " + String.join(", ", security);
     }
 
     /** As with ZooKeeper: if there are several servers, the id is in the file {@code myid} of the data directory. */
@@ -220,7 +221,7 @@ public final class SettingsLoader {
             }
         }
         if (cfg.servers.size() > 1) {
-            problems.add("there is no file " + file.toAbsolutePath() + ": it has to hold the id of this server, one of "
+            problems.add("file not found: " + file.toAbsolutePath() + "; it must contain this server's ID, one of "
                     + cfg.servers.keySet());
         }
         return cfg.servers.size() == 1
@@ -246,8 +247,8 @@ public final class SettingsLoader {
     private void noticeUnexpanded(Setting<?> setting, SourcedValue given) {
         if (given.text().strip().matches("~.*|[\"'].*|.*\\$\\{?[A-Za-z_].*")
                 && setting.kind().parse(given.text()) instanceof Path path) {
-            notices.add(given.place() + ": " + given.text() + " is taken letter by letter, as " + path
-                    + "; write the whole path, without quotes or variables");
+            notices.add(given.place() + ": " + given.text() + " is used literally, as " + path
+                    + "; write the full path without quotes or variables");
         }
     }
 
@@ -261,7 +262,7 @@ public final class SettingsLoader {
             Integer other = taken.putIfAbsent(server.peers(), id);
             if (other != null) {
                 notices.add(list.place() + ": servers " + other + " and " + id + " have the same address, "
-                        + server.peers() + "; one of the two is wrong");
+                        + server.peers());
             }
         });
     }
@@ -297,9 +298,9 @@ public final class SettingsLoader {
                 root.ifPresent(yaml::readRoot);
             } catch (MarkedYamlEngineException e) {
                 int line = e.getProblemMark().map(mark -> mark.getLine() + 1).orElse(1);
-                problems.add(file + ", line " + line + ": this is not YAML: " + problem(e));
+                problems.add(file + ", line " + line + ": invalid YAML: " + problem(e));
             } catch (YamlEngineException e) {
-                problems.add(file + ": this is not YAML: " + e.getMessage());
+                problems.add(file + ": invalid YAML: " + e.getMessage());
             }
             return yaml.found;
         }
@@ -307,14 +308,14 @@ public final class SettingsLoader {
         /** To YAML, an asterisk begins the name of another value. A password may begin with one too. */
         private static String problem(MarkedYamlEngineException e) {
             String problem = String.valueOf(e.getProblem());
-            return problem.contains("undefined alias") ? "a value that begins with * has to stand in quotes" : problem;
+            return problem.contains("undefined alias") ? "a value that starts with * must be quoted" : problem;
         }
 
         private void readRoot(Node root) {
             if (root instanceof MappingNode mapping) {
                 readSection("", mapping);
             } else if (!isNull(root)) {
-                problems.add(at(root) + ": a configuration consists of \"key: value\" lines");
+                problems.add(at(root) + ": the configuration must be a mapping of \"key: value\" lines");
             }
         }
 
@@ -323,7 +324,7 @@ public final class SettingsLoader {
             for (NodeTuple entry : section.getValue()) {
                 String name = prefix + scalar(entry.getKeyNode());
                 if (!seen.add(name)) {
-                    problems.add(at(entry.getKeyNode()) + ": \"" + name + "\" is given twice");
+                    problems.add(at(entry.getKeyNode()) + ": duplicate key \"" + name + "\"");
                 }
                 Setting<?> setting = Settings.byName(name);
                 Node value = entry.getValueNode();
@@ -377,7 +378,7 @@ public final class SettingsLoader {
                 return scalar.getValue();
             }
             misplaced++;
-            problems.add(at(node) + ": a single value is expected here");
+            problems.add(at(node) + ": expected a single value");
             return "?";
         }
 

@@ -54,7 +54,7 @@ final class SettingsText {
         for (String line : text.lines().toList()) {
             number++;
             if (!line.stripLeading().startsWith("#") && line.chars().anyMatch(c -> c > 0x7F)) {
-                throw new ConfigException(file + " is not text in UTF-8, see line " + number + ": save it in UTF-8");
+                throw new ConfigException(file + " is not valid UTF-8 at line " + number + "; save it as UTF-8");
             }
         }
         return text;

@@ -121,7 +121,7 @@ final class ZooCfg {
         try {
             properties.load(new StringReader(text));
         } catch (IOException | IllegalArgumentException e) {
-            problems.add(file + ": this is not a ZooKeeper configuration: " + e.getMessage());
+            problems.add(file + ": invalid ZooKeeper configuration: " + e.getMessage());
         }
         return properties;
     }
@@ -130,7 +130,7 @@ final class ZooCfg {
         String given = properties.getProperty("tickTime", "").strip();
         // whether it is right is checked with all other settings
         int tickTime = given.matches("\\d{1,8}") ? Integer.parseInt(given) : TICK_TIME_MS;
-        put(Settings.CLIENT_TICK_TIME_MS, Integer.toString(tickTime), "tickTime, absent");
+        put(Settings.CLIENT_TICK_TIME_MS, Integer.toString(tickTime), "tickTime (not set)");
         readConnectionRate(properties);
         for (String key : new TreeSet<>(properties.stringPropertyNames())) {
             String value = properties.getProperty(key).strip();
@@ -171,7 +171,7 @@ final class ZooCfg {
         } else if (key.equals("admin.serverAddress")) {
             readHttpAddress(key, value);
         } else if (key.equals("peerType") && !value.matches("(?i)participant|observer")) {
-            problems.add(place(key) + ": \"" + value + "\" is neither participant nor observer");
+            problems.add(place(key) + ": must be participant or observer, but is \"" + value + "\"");
         } else if (key.equals("quorumListenOnAllIPs") && Boolean.parseBoolean(value)) {
             put(Settings.PEERS_ADDRESS, "0.0.0.0", key);
         } else if (!key.startsWith(THROTTLE)
@@ -201,8 +201,8 @@ final class ZooCfg {
         boolean served = PeerAddress.loopback(PeerAddress.withoutBrackets(value));
         put(Settings.HTTP_ADDRESS, served ? value : LOOPBACK, key);
         if (!served) {
-            notices.add(place(key) + ": HTTP API and admin UI are served at " + LOOPBACK + " instead of " + value
-                    + ": other machines reach them once there are users and TLS, with LATCHKEY_HTTP_ADDRESS=" + value);
+            notices.add(place(key) + ": the HTTP API and admin UI listen on " + LOOPBACK + " instead of " + value
+                    + "; to allow remote access, create a user, enable TLS and set LATCHKEY_HTTP_ADDRESS=" + value);
         }
     }
 
@@ -241,7 +241,7 @@ final class ZooCfg {
         if (!properties.containsKey("clientPortAddress")) {
             found.put(
                     Settings.CLIENT_ADDRESS,
-                    new SourcedValue("0.0.0.0", Source.FILE, place("clientPortAddress") + ", absent"));
+                    new SourcedValue("0.0.0.0", Source.FILE, place("clientPortAddress") + " (not set)"));
         }
     }
 
@@ -256,8 +256,8 @@ final class ZooCfg {
             if (nearest == null) {
                 return given;
             }
-            notices.add(given.place() + ": " + given.text() + " is not within " + range.min() + " to " + range.max()
-                    + ", the range of " + setting + ", so " + nearest + " counts");
+            notices.add(given.place() + ": " + given.text() + " is outside the range of " + setting + ", " + range.min()
+                    + " to " + range.max() + "; using " + nearest);
             return new SourcedValue(nearest, given.source(), given.place());
         });
     }
@@ -300,7 +300,7 @@ final class ZooCfg {
     /** With a port for TLS alone, ZooKeeper opens no other. */
     void closeWithoutTls() {
         if (found.containsKey(Settings.CLIENT_TLS_PORT) && !found.containsKey(Settings.CLIENT_PORT)) {
-            put(Settings.CLIENT_PORT, Kind.NONE, "clientPort, absent");
+            put(Settings.CLIENT_PORT, Kind.NONE, "clientPort (not set)");
         }
     }
 

@@ -30,13 +30,12 @@ record ZooCfgAccess(Properties properties, ZooCfg cfg) {
     /** Keys that keep somebody out when they are {@code true}, and who gets in here. */
     private static final Map<String, String> NOT_SHUT = Map.of(
             "admin.forceHttps",
-            "HTTP API and admin UI are in clear text until LATCHKEY_HTTP_TLS_CERTIFICATE names a certificate; only this"
-                    + " machine reaches them",
+            "the HTTP API and admin UI use plaintext on loopback until LATCHKEY_HTTP_TLS_CERTIFICATE is set",
             "admin.needClientAuth",
-            "everybody on this machine may use HTTP API and admin UI until there are users; admin.enableServer=false"
-                    + " closes them",
+            "any local user can access the HTTP API and admin UI until a user is created;"
+                    + " admin.enableServer=false disables them",
             "ssl.clientHostnameVerification",
-            "a client's certificate is taken from any host");
+            "client host names are not verified against their certificates");
 
     /** Flags that make ZooKeeper refuse revoked certificates: of clients, and of servers. */
     private static final Set<String> REVOCATION = Set.of("ssl.crl", "ssl.ocsp", "ssl.quorum.crl", "ssl.quorum.ocsp");
@@ -70,7 +69,7 @@ record ZooCfgAccess(Properties properties, ZooCfg cfg) {
         boolean http = !properties.containsKey("admin.enableServer") || isTrue("admin.enableServer");
         NOT_SHUT.forEach((key, who) -> {
             if (isTrue(key) && (http || !key.startsWith("admin."))) {
-                cfg.notices.add(cfg.place(key) + " can't be followed: " + who);
+                cfg.notices.add(cfg.place(key) + " is not supported: " + who);
             }
         });
         new TreeSet<>(REVOCATION).stream().filter(this::isTrue).forEach(this::readRevocation);
@@ -87,9 +86,9 @@ record ZooCfgAccess(Properties properties, ZooCfg cfg) {
             }
         }
         if (isTrue(SIGN_IN) && !isTrue(SIGN_IN_BY_SASL) && !value(SCHEMES).matches("\\s*sasl\\s*")) {
-            cfg.notices.add(
-                    cfg.place(SIGN_IN) + ": clients are let in who sign in as a user, as the super user, or by SASL;"
-                            + " a digest that belongs to nobody, an address or a certificate without a user is not enough");
+            cfg.notices.add(cfg.place(SIGN_IN)
+                    + ": clients must authenticate as a Latchkey user, as the super user or with SASL; an unknown digest,"
+                    + " an IP address or a certificate without a user is not sufficient");
         }
     }
 
@@ -99,11 +98,11 @@ record ZooCfgAccess(Properties properties, ZooCfg cfg) {
             cfg.put(
                     Settings.CLIENT_TLS_CLIENT_AUTH,
                     auth.isEmpty() ? "need" : auth,
-                    auth.isEmpty() ? CLIENT_AUTH + ", absent" : CLIENT_AUTH);
+                    auth.isEmpty() ? CLIENT_AUTH + " (not set)" : CLIENT_AUTH);
         }
         if (isTrue("client.portUnification")) {
             cfg.notices.add(cfg.place("client.portUnification")
-                    + ": no port takes clients both with TLS and without; with it they connect to secureClientPort");
+                    + ": port unification is not supported; TLS clients must connect to secureClientPort");
         }
     }
 
@@ -113,9 +112,9 @@ record ZooCfgAccess(Properties properties, ZooCfg cfg) {
      */
     private void readRevocation(String key) {
         if (key.startsWith("ssl.quorum.")) {
-            cfg.notices.add(
-                    cfg.place(key) + ": of servers, the certificates are refused that LATCHKEY_PEERS_TLS_REVOKED=FILE"
-                            + " (or --peers-tls-revoked) lists as revoked, and no others");
+            cfg.notices.add(cfg.place(key)
+                    + ": only peer certificates revoked by the CRLs in LATCHKEY_PEERS_TLS_REVOKED=FILE (or"
+                    + " --peers-tls-revoked) are rejected");
         } else {
             cfg.put(Settings.CLIENT_TLS_REVOKED_STRICT, "true", key);
         }
@@ -128,9 +127,9 @@ record ZooCfgAccess(Properties properties, ZooCfg cfg) {
     static void letRevokedIn(ZooCfg cfg) {
         SourcedValue strict = cfg.found.remove(Settings.CLIENT_TLS_REVOKED_STRICT);
         if (strict != null) {
-            cfg.notices.add(strict.place() + ": revoked certificates of clients are let in. The server asks nobody for"
-                    + " lists of them: get those that your authority publishes, and name the file or folder with"
-                    + " LATCHKEY_CLIENT_TLS_REVOKED=FILE (or --client-tls-revoked)");
+            cfg.notices.add(strict.place()
+                    + ": revoked client certificates are accepted, because the server does not download CRLs. Download"
+                    + " your CA's CRLs and set LATCHKEY_CLIENT_TLS_REVOKED=FILE (or --client-tls-revoked)");
         }
     }
 
@@ -139,17 +138,18 @@ record ZooCfgAccess(Properties properties, ZooCfg cfg) {
                 && !isTrue("DigestAuthenticationProvider.enabled")) {
             cfg.found.remove(Settings.CLIENT_SUPER_DIGEST); // without the scheme, nobody proves by it who he is
             cfg.notices.add(cfg.place("DigestAuthenticationProvider.enabled")
-                    + " can't be followed: who knows the password of an ACL of the scheme digest gets in by it");
+                    + " is not supported: the digest ACL scheme stays enabled");
         }
         String algorithm = value("DigestAuthenticationProvider.digestAlg");
         if (!algorithm.matches("(?i)|SHA-?1")) {
             cfg.notices.add(cfg.place("DigestAuthenticationProvider.digestAlg")
-                    + ": digests are of SHA-1 here; ACLs with others let nobody in");
+                    + ": only SHA-1 digests are supported; ACLs with other digests match no client");
         }
         for (String key : new TreeSet<>(properties.stringPropertyNames())) {
             if (key.startsWith(PROVIDER) && !value(key).matches(BUILT_IN)) {
-                cfg.notices.add(cfg.place(key) + ": there is no " + value(key)
-                        + " here: whom it keeps out gets in, and ACLs" + " of its scheme let nobody in");
+                cfg.notices.add(
+                        cfg.place(key) + ": " + value(key)
+                                + " is not supported; clients that it would reject are accepted, and ACLs of its scheme match no client");
             }
         }
     }
@@ -163,8 +163,8 @@ record ZooCfgAccess(Properties properties, ZooCfg cfg) {
                 elsewhere.merge(flag.place(), key, (one, other) -> one + ", " + other);
             }
         });
-        elsewhere.forEach((where, keys) -> cfg.notices.add("ZooKeeper is told more in " + where
-                + ", which is not read here: write these keys into the zoo.cfg, if they are to count: " + keys));
+        elsewhere.forEach((where, keys) -> cfg.notices.add(
+                "ZooKeeper options in " + where + " are not read; move these keys to zoo.cfg to apply them: " + keys));
     }
 
     private void readJaas(ZooKeeperFlags flags) {
@@ -186,7 +186,7 @@ record ZooCfgAccess(Properties properties, ZooCfg cfg) {
             cfg.found.put(Settings.CLIENT_JAAS_FILE, new SourcedValue(file, SourcedValue.Source.FILE, from));
             cfg.found.put(Settings.CLIENT_JAAS_SECTION, new SourcedValue(section, SourcedValue.Source.FILE, from));
         } else {
-            cfg.notices.add(from + ": nobody signs in by SASL because of it: " + problem);
+            cfg.notices.add(from + ": SASL authentication is disabled: " + problem);
         }
     }
 

@@ -42,7 +42,7 @@ final class ZooKeeperFlags {
             found.read(text(script), script.toString());
         }
         for (String name : VARIABLES) {
-            found.read(environment.getOrDefault(name, ""), name + " of the environment");
+            found.read(environment.getOrDefault(name, ""), "the environment variable " + name);
         }
         return found;
     }

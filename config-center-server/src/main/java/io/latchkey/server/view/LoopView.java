@@ -361,7 +361,7 @@ public final class LoopView implements Subscriber {
         try {
             play(batch);
         } catch (RuntimeException e) {
-            log.error("a transaction could not be passed on to the clients of this event loop: they must reconnect", e);
+            log.error("cannot deliver a transaction to the clients of this event loop; they must reconnect", e);
             skipTo(batch);
         }
     }

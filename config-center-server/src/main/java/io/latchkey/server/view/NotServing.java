@@ -13,7 +13,7 @@ public final class NotServing extends RuntimeException {
         super(
                 outcomeUnknown
                         ? "the server stopped serving before the outcome was known"
-                        : "the server does not serve: it has no leader or is still synchronizing",
+                        : "the server is unavailable: it has no leader or is still synchronizing",
                 null,
                 false,
                 false);

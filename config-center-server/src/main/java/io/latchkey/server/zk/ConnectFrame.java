@@ -59,8 +59,7 @@ record ConnectFrame(
             return 0;
         }
         if (bytes < Extension.BYTES || in.int32() != Extension.MAGIC) {
-            throw new MalformedRequest(
-                    "the request to connect has " + bytes + " bytes more than ZooKeeper's clients send");
+            throw new MalformedRequest("the connect request has " + bytes + " unexpected trailing bytes");
         }
         return Math.max(0, Math.min(in.int32(), Extension.VERSION));
     }

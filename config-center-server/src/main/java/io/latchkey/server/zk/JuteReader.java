@@ -120,14 +120,16 @@ final class JuteReader {
     int count(int elementBytesMin) {
         int count = int32();
         if (count > remaining() / elementBytesMin) {
-            throw new MalformedRequest("a list of " + count + " elements in " + remaining() + " bytes");
+            throw new MalformedRequest(
+                    "a list of " + count + " elements does not fit in the remaining " + remaining() + " bytes");
         }
         return Math.max(0, count);
     }
 
     private int take(int length) {
         if (length < 0 || length > end - at) {
-            throw new MalformedRequest("a field of " + length + " bytes where " + (end - at) + " are left");
+            throw new MalformedRequest(
+                    "a field of " + length + " bytes does not fit in the remaining " + (end - at) + " bytes");
         }
         int from = at;
         at += length;

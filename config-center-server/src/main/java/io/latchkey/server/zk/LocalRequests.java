@@ -77,7 +77,7 @@ final class LocalRequests {
             answer(xid, refusal.why());
         } else {
             replies.answer(xid, ReplyCodec.NO_ZXID, refusal.why());
-            processor.closeAfterReplies("it sent a request that is not answered here");
+            processor.closeAfterReplies("unsupported request");
         }
     }
 

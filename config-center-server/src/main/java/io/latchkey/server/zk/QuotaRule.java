@@ -77,7 +77,7 @@ public final class QuotaRule implements WriteRule {
                 refused ? "hard" : "soft",
                 "Quota exceeded: " + subject + " [current " + soft + "=" + now + ", "
                         + (hardLimit == NO_LIMIT ? "soft" : "hard") + " limit=" + limit + "]"
-                        + (refused ? ", refused" : ""));
+                        + (refused ? ", rejected" : ""));
         return refused;
     }
 

@@ -90,7 +90,7 @@ final class Reconfigurations {
             leaving.add(Integer.parseInt(id.strip()));
         }
         if (joining.isEmpty() && leaving.isEmpty()) {
-            throw new IllegalArgumentException("the request names no server to add or to remove");
+            throw new IllegalArgumentException("the request must add or remove at least one server");
         }
         return MembershipChange.incremental(now, joining, leaving);
     }
@@ -103,7 +103,7 @@ final class Reconfigurations {
             if (ZooKeeperServers.concerns(key)) {
                 servers.read(key, line.substring(equals + 1).strip());
             } else if (!key.equals("version")) {
-                throw new IllegalArgumentException("\"" + line + "\" describes no server");
+                throw new IllegalArgumentException("\"" + line + "\" is not a server entry");
             }
         }
         return servers.servers();

@@ -118,7 +118,7 @@ final class RequestOrder {
             checking = false;
             checkingBytes = 0;
             if (done.failed()) {
-                connection.close(what + " could not be checked: " + done.cause());
+                connection.close("cannot validate " + what + ": " + done.cause());
             } else if (connection.isOpen()) {
                 answer.accept(done.result());
                 loop.later(connection);
@@ -136,7 +136,7 @@ final class RequestOrder {
             unsubmitted = one;
             loop.waitForRoom(connection);
         } else {
-            connection.close("this server does not serve any more");
+            connection.close("this server is no longer serving");
         }
     }
 
@@ -254,7 +254,7 @@ final class RequestOrder {
     private boolean isLookedAtAgain(QueuedRequest head) {
         if (!(head.request() instanceof ClientRequest.LockRequest r)) {
             throw new IllegalStateException(
-                    "nothing else looks: " + head.request().getClass());
+                    "unexpected request type: " + head.request().getClass());
         }
         boolean held = local.locks().isHeld(r);
         if (!held && !isSubmitted(head, r)) {
@@ -317,7 +317,7 @@ final class RequestOrder {
         }
 
         ClientRequest request() {
-            return Objects.requireNonNull(request, "a request that is answered is not looked at again");
+            return Objects.requireNonNull(request, "the request has already been completed");
         }
 
         void forget() {

@@ -115,7 +115,7 @@ final class RequestProcessor implements WatchingConnection, LockEntries.Listener
     void take(JuteReader frame) {
         int bytes = frame.remaining();
         if (bytes < HEADER_BYTES) {
-            throw new MalformedRequest("a request of " + bytes + " bytes has no header");
+            throw new MalformedRequest("a request of " + bytes + " bytes is shorter than its header");
         }
         int xid = frame.int32();
         int type = frame.int32();
@@ -130,7 +130,7 @@ final class RequestProcessor implements WatchingConnection, LockEntries.Listener
             signIn.take(xid, r);
         } else if (signIn.mustComeBefore(request)) {
             replies.answer(xid, 0, ErrorCode.SIGN_IN_REQUIRED);
-            closeAfterReplies("it has not signed in, which client.signInRequired demands");
+            closeAfterReplies("the client is not authenticated, and client.signInRequired is set");
         } else if (request instanceof ClientRequest.Local r && order.isEmpty()) {
             perform(r, xid);
         } else if (request instanceof ClientRequest.Update r
@@ -144,9 +144,9 @@ final class RequestProcessor implements WatchingConnection, LockEntries.Listener
     /** Refuses values that are not what their keys say. */
     private void lookAtValues(int xid, ClientRequest.Update request, int bytes) {
         DataTree tree = loop.view().tree();
-        order.check("the values that it publishes", bytes, loop.validate(tree, request.request()), fault -> {
+        order.check("the published values", bytes, loop.validate(tree, request.request()), fault -> {
             if (fault != null) {
-                loop.warn("format", connection.address + " publishes what is refused: " + fault);
+                loop.warn("format", "rejected a value from " + connection.address + ": " + fault);
             }
             order.add(xid, fault == null ? request : MALFORMED_VALUE, bytes, fault == null);
         });
@@ -235,10 +235,10 @@ final class RequestProcessor implements WatchingConnection, LockEntries.Listener
         count(true, System.nanoTime() - sinceNanos);
         if (request instanceof ClientRequest.CloseSession) {
             local.follows().end(true);
-            closeAfterReplies("the client ended its session");
+            closeAfterReplies("the client closed its session");
         } else if (result instanceof Result.Failed f
                 && (f.why() == ErrorCode.SESSION_MOVED || f.why() == ErrorCode.SESSION_EXPIRED)) {
-            closeAfterReplies("its session has moved or ended");
+            closeAfterReplies("the session has moved or expired");
         }
     }
 
@@ -269,7 +269,7 @@ final class RequestProcessor implements WatchingConnection, LockEntries.Listener
 
     private boolean mayTell() {
         if (connection.isOpen() && replies.isTooFarBehind(limits.unsentBytesMax())) {
-            connection.close("it does not read its events, and too many are waiting");
+            connection.close("the client is not reading its watch events, and too many are queued");
         }
         return connection.isOpen();
     }

@@ -30,7 +30,7 @@ final class SessionOpening implements ReplyHandle {
                         timeoutMs(handshake, loop.server.config))
                 : new Request.AttachSession(handshake.sessionId(), handshake.password());
         if (!loop.view().submit(connection.processor.ofNobody(request), this)) {
-            connection.close("too much is pending for another session, or this server does not serve any more");
+            connection.close("too many session requests are pending, or this server is no longer serving");
         }
     }
 

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Handles the requests by which a client signs in, and knows who it is. One for each connection, on its loop. */
 final class SignInRequests {
-    private static final String WHAT = "its sign-in";
+    private static final String WHAT = "the credentials";
     private static final int ID_BYTES = 100;
     private static final int FREE_ID_BYTES = 1 << 10;
 
@@ -153,7 +153,7 @@ final class SignInRequests {
         ErrorCode err = now == null ? ErrorCode.AUTH_FAILED : ErrorCode.OK;
         replies.answer(xid, 0, err);
         if (now == null) {
-            connection.closeAfterReplies("authentication by scheme " + auth.scheme() + " failed");
+            connection.closeAfterReplies("authentication with scheme " + auth.scheme() + " failed");
         } else {
             caller = now;
             loop.signedIn();
@@ -168,7 +168,10 @@ final class SignInRequests {
         byte[] token = request.token();
         SaslDigest before = challenge;
         if (!signingIn.hasSasl()) {
-            refuse(xid, "it signs in by SASL, and nobody can do so here");
+            refuse(
+                    xid,
+                    "SASL authentication failed: no SASL users are configured; set client.jaasFile or create a user with"
+                            + " \"sasl\": true");
         } else if (before == null || token == null || token.length == 0) {
             SaslDigest fresh = new SaslDigest(signingIn.nonce());
             challenge = fresh;
@@ -182,7 +185,7 @@ final class SignInRequests {
 
     private void answer(int xid, SigningIn.@Nullable BySasl who) {
         if (who == null) {
-            refuse(xid, "its sign-in by SASL failed");
+            refuse(xid, "SASL authentication failed");
             return;
         }
         Caller named = SigningIn.named(caller, who.signed().user());
@@ -282,7 +285,7 @@ final class SignInRequests {
             try {
                 return MessageDigest.getInstance("SHA-1");
             } catch (NoSuchAlgorithmException e) {
-                throw new IllegalStateException("every Java platform has SHA-1", e);
+                throw new IllegalStateException("SHA-1 is not available", e);
             }
         }
     }

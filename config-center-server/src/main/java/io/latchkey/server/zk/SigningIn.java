@@ -170,7 +170,7 @@ final class SigningIn {
     private static @Nullable User user(PasswordChecker.Result result) {
         return switch (result.outcome()) {
             case RIGHT, WRONG -> result.user();
-            case TOO_MANY, BUSY -> throw new IllegalStateException("too many are signing in");
+            case TOO_MANY, BUSY -> throw new IllegalStateException("too many concurrent authentication attempts");
         };
     }
 }

@@ -18,13 +18,10 @@ import org.jspecify.annotations.Nullable;
  * after the handshake, so clients that connect and then say nothing would not be counted. Loop only.
  */
 final class TlsHandshake {
-    private static final byte[] NO_HTTP = """
-            HTTP/1.1 400 Bad Request\r
-            Content-Type: text/plain\r
-            Connection: close\r
-            \r
-            This port is for clients of ZooKeeper's protocol, by TLS. HTTP has a port of its own.
-            """.getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] NO_HTTP =
+            ("HTTP/1.1 400 Bad Request\r\nContent-Type: text/plain\r\nConnection: close\r\n\r\n"
+                            + "This port serves the ZooKeeper protocol over TLS. Send HTTP requests to http.port.\n")
+                    .getBytes(StandardCharsets.US_ASCII);
 
     private TlsHandshake() {}
 
@@ -52,7 +49,7 @@ final class TlsHandshake {
             if (agreed.isSuccess() && revoked == null) {
                 done.accept(certificate(tls, session));
             } else {
-                String why = first.hasTurnedAway() ? "it speaks none" : revoked;
+                String why = first.hasTurnedAway() ? "the client does not use TLS" : revoked;
                 failed.accept(why == null ? agreed.cause() : new SSLHandshakeException(why));
                 ctx.close().addListener(ChannelFutureListener.FIRE_EXCEPTION_ON_FAILURE);
             }

@@ -57,7 +57,7 @@ final class WatchRequests {
         if (!watches.hasRoom(
                 processor, count + 2L * r.persistent().size() + r.recursive().size(), pathLengths)) {
             answer(xid, ErrorCode.THROTTLED);
-            processor.closeAfterReplies("its watches exceed the limit of the connection or the server");
+            processor.closeAfterReplies("the watches exceed the limit of the connection or the server");
             return;
         }
         // who has seen other data than these may have missed anything

@@ -42,15 +42,17 @@ public record ZkConfig(
     public static final int FRAME_BYTES_MAX = 0xfffff;
 
     public ZkConfig {
-        check(port == null || (port >= 0 && port <= 65_535), "the client port is 0 to 65535, not " + port);
-        check(serverId >= 1 && serverId <= 254, "the server id is 1 to 254, not " + serverId);
-        check(tickMs >= 1, "the tick takes at least 1 ms, not " + tickMs);
+        check(
+                port == null || (port >= 0 && port <= 65_535),
+                "the client port must be between 0 and 65535, but is " + port);
+        check(serverId >= 1 && serverId <= 254, "the server ID must be between 1 and 254, but is " + serverId);
+        check(tickMs >= 1, "the tick must be at least 1 ms, but is " + tickMs);
         check(
                 minSessionTimeoutMs >= 1 && maxSessionTimeoutMs >= minSessionTimeoutMs,
-                "session timeouts go from " + minSessionTimeoutMs + " to " + maxSessionTimeoutMs
-                        + " ms, but the first must be at least 1 and not above the second");
-        check(maxClientCnxns >= 0, "the most connections from one address is 0 (no limit) or more");
-        check(frameBytesMax >= 64, "the longest request has at least 64 bytes, not " + frameBytesMax);
+                "the minimum session timeout (" + minSessionTimeoutMs
+                        + " ms) must be at least 1 and must not exceed the maximum (" + maxSessionTimeoutMs + " ms)");
+        check(maxClientCnxns >= 0, "the connection limit per address must be 0 (unlimited) or greater");
+        check(frameBytesMax >= 64, "the maximum request size must be at least 64 bytes, but is " + frameBytesMax);
         check(loops >= 1, "at least one event loop must listen");
         fourLetterWords = Set.copyOf(fourLetterWords);
         settings = Map.copyOf(settings);

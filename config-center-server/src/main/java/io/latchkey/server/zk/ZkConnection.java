@@ -41,7 +41,8 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
     }
 
     private static final String LOST =
-            "the data here is older than what clients have seen: copied from a backup, or begun anew";
+            "this server's data is older than what clients have seen; it may have been restored from a backup or"
+                    + " re-created";
 
     /**
      * How long a large request may stay incomplete without progress. The server can miss a reset that arrives while it
@@ -301,7 +302,7 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
             fail(answer.cause());
         } else if (state == State.ASKING) {
             replies.writer().text(answer.result());
-            closeAfterReplies("a four-letter word has been answered");
+            closeAfterReplies("the four-letter command has completed");
         }
     }
 
@@ -310,7 +311,7 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
     private void handshake(ConnectFrame h) {
         if (!loop.view().state().serving()
                 && !(h.takesReadOnly() && loop.server.config.rules().readOnly())) {
-            close("this server does not serve now");
+            close("this server is not serving");
             return;
         }
         if (h.lastZxidSeen() > loop.view().tree().zxid()) {
@@ -320,8 +321,8 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
         if (h.sessionId() != 0 && NewBeginning.endsSession(loop.view().tree(), h.lastZxidSeen())) {
             loop.refuses(
                     "lost",
-                    "Ending the session of " + addressAndPort() + ": it has seen zxid 0x"
-                            + Long.toHexString(h.lastZxidSeen()) + " of other data, which these here have replaced");
+                    "Expiring the session of " + addressAndPort() + ": it has seen zxid 0x"
+                            + Long.toHexString(h.lastZxidSeen()) + " of a data set that has since been replaced");
             state = State.OPENING;
             refused(h);
             return;
@@ -377,14 +378,14 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
                 + Long.toHexString(h.lastZxidSeen()) + " our last zxid is 0x"
                 + Long.toHexString(loop.view().tree().zxid());
         if (!loop.view().state().serving()) {
-            loop.refuses("ahead", why + " client must try another server; if this goes on, " + LOST);
+            loop.refuses("ahead", why + " client must try another server; if this persists, " + LOST);
             close(why);
             return;
         }
         state = State.OPENING;
         loop.view().sync().onComplete(level -> {
             if (state == State.OPENING && level.failed()) {
-                close(why + ", and nobody leads who could tell whether that is lost");
+                close(why + ", and there is no leader to confirm the latest zxid");
             } else if (state == State.OPENING) {
                 caughtUp(h, why);
             }
@@ -397,7 +398,8 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
             handshake(h);
             return;
         }
-        loop.refuses("lost", why + " and no server has it: client must start over; " + LOST);
+        loop.refuses(
+                "lost", why + " and no server has that transaction, so the client must create a new session; " + LOST);
         if (h.tellBehind(replies.writer())) {
             replies.sent(0);
             closeAfterReplies(why);
@@ -440,7 +442,7 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
         if (state == State.OPENING) {
             h.refuse(replies.writer());
             replies.sent(0);
-            closeAfterReplies("its session is unknown, or the password is wrong");
+            closeAfterReplies("unknown session or incorrect session password");
         }
     }
 
@@ -491,7 +493,7 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
         if (state == State.CLOSING) {
             channel.close().addListener(ChannelFutureListener.FIRE_EXCEPTION_ON_FAILURE);
         } else {
-            close("it did not ask for a session in time");
+            close("the client did not request a session in time");
         }
     }
 
@@ -527,7 +529,7 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
     @Override
     public void channelInactive(ChannelHandlerContext c) {
         if (state != State.CLOSING) {
-            leave("the client has gone");
+            leave("the client disconnected");
         }
         releaseRequests();
         replies.release();
@@ -544,7 +546,7 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
 
     private void fail(Throwable cause) {
         if (!(cause instanceof IOException)) {
-            log.error("unexpected error on the connection of {}; it is closed", addressAndPort(), cause);
+            log.error("unexpected error; closing the connection of {}", addressAndPort(), cause);
         }
         close(cause.toString());
     }
@@ -645,13 +647,13 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
         /** In words by which people find what ZooKeeper says, unless somebody has taken this port for another. */
         private String refusal(int length) {
             if (HTTP.contains(length)) {
-                return "The client speaks HTTP, which has a port of its own (http.port)";
+                return "The client sent an HTTP request to the client port; use http.port";
             } else if (length >>> Short.SIZE == TLS_HANDSHAKE) {
-                return "The client speaks TLS, which has a port of its own (client.tlsPort)";
+                return "The client attempted TLS on the plaintext client port; use client.tlsPort";
             }
-            return "Len error " + length + ": a request has at most " + frameBytesMax
-                    + " bytes (client.frameBytesMax, in"
-                    + " ZooKeeper jute.maxbuffer). The client wants to store too much at once, or speaks another protocol";
+            return "Len error " + length + ": a request must not exceed " + frameBytesMax
+                    + " bytes (client.frameBytesMax, or jute.maxbuffer in ZooKeeper). The client sent too much data or"
+                    + " uses another protocol";
         }
 
         /**

@@ -71,7 +71,7 @@ public record ZkLimits(
                 || halfOpenMax < 1
                 || handshakeTimeoutMs < 1
                 || clientsMax < 1) {
-            throw new IllegalArgumentException("a limit is at least 1");
+            throw new IllegalArgumentException("limits must be at least 1");
         }
     }
 }

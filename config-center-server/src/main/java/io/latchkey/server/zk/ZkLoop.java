@@ -130,7 +130,7 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
     @Override
     public Future<?> stop() {
         for (ZkConnection connection : connections()) {
-            connection.close("this server stops");
+            connection.close("this server is shutting down");
         }
         if (view != null) {
             view.removeObserver(this);
@@ -218,13 +218,13 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
                     if (!(failure instanceof ClosedChannelException)) { // the client has left
                         refuses(
                                 "tls",
-                                "a client at " + address + " can't connect by TLS: "
+                                "TLS handshake with the client at " + address + " failed: "
                                         + TlsFault.text(
                                                 failure,
                                                 server.config.port() == null
                                                         ? ""
-                                                        : "; client.port takes those without TLS",
-                                                "; it has to trust the certificate of this port"));
+                                                        : "; plaintext clients must use client.port",
+                                                "; the client must trust the certificate of this port"));
                     }
                 });
     }
@@ -294,7 +294,7 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
         openingOrClosing.remove(connection);
         ZkConnection before = bySession.put(connection.processor.sessionId(), connection);
         if (before != null) {
-            before.close("its session has been taken up by another connection");
+            before.close("the session moved to another connection");
         }
         server.sessionsChanged();
         connection.touch();
@@ -403,7 +403,7 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
             if (change instanceof Change.SessionAttached c) {
                 ZkConnection old = bySession.get(c.session().id());
                 if (old != null && old.processor.attachment() != c.session().attachment()) {
-                    old.close("its session has been taken up by another connection");
+                    old.close("the session moved to another connection");
                 }
             } else if (change instanceof Change.SessionClosed c) {
                 ZkConnection old = bySession.get(c.id());
@@ -425,7 +425,7 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
     public void onCaughtUp(ServerState state) {
         server.leads(state.leading());
         if (state.serving()) {
-            List.copyOf(readOnly).forEach(connection -> connection.close("there is a leader again"));
+            List.copyOf(readOnly).forEach(connection -> connection.close("a leader is available again"));
         }
         feeds().onCaughtUp(state);
         retryWaiting();
@@ -436,7 +436,7 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
         giveTurns();
         for (ZkConnection connection : ended) {
             if (!connection.processor.order.endsSession()) {
-                connection.close("its session has ended");
+                connection.close("the session has expired or was closed");
             }
         }
         ended.clear();
@@ -533,10 +533,10 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
                 view().submit(Submission.ofServer(new Request.CloseSession(session)))
                         .onFailure(e -> refuses(
                                 "revoked",
-                                "session 0x" + Long.toHexString(session) + " could not be closed after its sign-in"
-                                        + " became invalid; it stays open until it times out: "
+                                "cannot close session 0x" + Long.toHexString(session)
+                                        + " after its credentials became invalid; it stays open until it expires: "
                                         + e.getMessage()));
-                connection.close("its sign-in is not valid any more: " + whyInvalid);
+                connection.close("the credentials are no longer valid: " + whyInvalid);
             }
         }
     }

@@ -14,7 +14,8 @@ public record ZkRules(boolean timesToLive, boolean skipAcl, boolean reconfig, bo
 
     public ZkRules {
         if (newPerSecondMax < 0) {
-            throw new IllegalArgumentException("the most new connections in a second is 0 (no limit) or more");
+            throw new IllegalArgumentException(
+                    "the limit on new connections per second must be 0 (unlimited) or greater");
         }
     }
 }

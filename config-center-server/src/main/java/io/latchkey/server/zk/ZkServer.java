@@ -359,26 +359,26 @@ public final class ZkServer {
 
         private @Nullable String refusal(String address) {
             if (isTooFast()) {
-                return "Too many new connections in a second - closing one from " + address
+                return "Too many new connections per second - closing one from " + address
                         + "; the limit is client.newPerSecondMax (in zoo.cfg: connection_throttle_fill_count)";
             }
             if (halfOpen.incrementAndGet() > halfOpenMax) {
                 halfOpen.decrementAndGet();
-                return "Too many connections that have not asked for a session - max is " + halfOpenMax
-                        + "; closing one from " + address;
+                return "Too many connections without a session - max is " + halfOpenMax + "; closing one from "
+                        + address;
             }
             int now = byAddress.merge(address, 1, Integer::sum);
             if (open.incrementAndGet() > clientsMax) {
                 halfOpen.decrementAndGet();
                 gone(address);
-                return "This server's heap has room for " + clientsMax + " clients - closing a connection from "
-                        + address + "; give it more (-Xmx in jvm.options), or let clients use more servers";
+                return "Too many clients for this heap - max is " + clientsMax + "; closing a connection from "
+                        + address + ". Increase the heap (-Xmx in jvm.options), or spread clients over more servers";
             }
             if (perAddressMax > 0 && now > perAddressMax) {
                 halfOpen.decrementAndGet();
                 gone(address);
                 return "Too many connections from " + address + " - max is " + perAddressMax
-                        + " (client.maxPerAddress, maxClientCnxns). Raise it, or see what connects there so often";
+                        + " (client.maxPerAddress, maxClientCnxns). Raise the limit, or check that host for a connection leak";
             }
             return null;
         }

@@ -128,8 +128,8 @@ class AccessRightsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "reed orders/, is none of read",
-        "read konfig:orders, is none of config",
+        "reed orders/, must be read",
+        "read konfig:orders, must be config",
     })
     void a_rule_that_is_none_is_told(String rule, String why) {
         assertThatThrownBy(() -> Rule.parse(rule)).hasMessageContaining(why);

@@ -95,7 +95,7 @@ class AuditRuleTest {
                 .extracting(record -> record.number() + " " + record.target())
                 .as("what is gone is told")
                 .containsExactly("0 audit trail", "1 user ben", "2 user cid", "11 audit trail");
-        assertThat(all.get(3).json().getString("result")).isEqualTo("records 3 to 11 are not kept any more");
+        assertThat(all.get(3).json().getString("result")).isEqualTo("records 3 to 11 are no longer retained");
         assertThat(AuditTrail.after(busy.tree(), AuditPosition.of(all.get(all.size() - 3)), Integer.MAX_VALUE))
                 .isEqualTo(all.subList(all.size() - 2, all.size()));
     }

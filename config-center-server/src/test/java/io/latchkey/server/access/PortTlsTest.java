@@ -61,7 +61,10 @@ class PortTlsTest {
             try (SSLSocket open = connect(port, one)) {
                 Files.copy(two.certificate(), certificate, StandardCopyOption.REPLACE_EXISTING);
                 tls.refresh();
-                assertThat(log.messages()).singleElement().asString().contains("can't be used", "private key");
+                assertThat(log.messages())
+                        .singleElement()
+                        .asString()
+                        .contains("cannot load a changed TLS file", "private key");
                 connect(port, one).close();
 
                 Files.copy(two.key(), key, StandardCopyOption.REPLACE_EXISTING);

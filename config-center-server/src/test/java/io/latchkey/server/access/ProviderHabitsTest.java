@@ -108,7 +108,7 @@ class ProviderHabitsTest {
         there.identity.put("groups", List.of("/company/ops"));
         assertThat(signIn("groups").roles()).containsExactly("admin");
         there.identity.put("groups", List.of("/playground/company/ops", "/playground/dev"));
-        assertThatThrownBy(() -> signIn("groups")).hasMessageContaining("in no group that has a role here");
+        assertThatThrownBy(() -> signIn("groups")).hasMessageContaining("not in any group that is mapped to a role");
     }
 
     /** The token names the place of the groups when there are more than 200. */
@@ -138,14 +138,14 @@ class ProviderHabitsTest {
         String common = there.address() + "/common/v2.0";
         there.description.put("issuer", there.address() + "/{tenantid}/v2.0");
         assertThatThrownBy(() -> signIn(provider(common, "groups", null, Set.of())))
-                .hasMessageContaining("people of any company")
+                .hasMessageContaining("users of any organization")
                 .hasMessageContaining("http.oidcTenants");
         OidcProvider provider = provider(common, "groups", null, Set.of(ours));
         there.identity.put("iss", there.address() + "/" + ours + "/v2.0");
         assertThat(signIn(provider).issuer()).isEqualTo(there.address() + "/" + ours + "/v2.0");
         for (String other : List.of("/99999999-2222-3333-4444-555555555555/v2.0", "/{tenantid}/v2.0", "")) {
             there.identity.put("iss", there.address() + other);
-            assertThatThrownBy(() -> signIn(provider)).hasMessageContaining("not to be believed");
+            assertThatThrownBy(() -> signIn(provider)).hasMessageContaining("failed validation");
         }
     }
 
@@ -155,7 +155,7 @@ class ProviderHabitsTest {
         there.identity.put("iss", "https://login.example/realms/company");
         assertThat(signIn("groups").issuer()).isEqualTo(there.address());
         there.identity.put("iss", there.address());
-        assertThatThrownBy(() -> signIn("groups")).hasMessageContaining("not to be believed");
+        assertThatThrownBy(() -> signIn("groups")).hasMessageContaining("failed validation");
         there.description.put("issuer", there.address() + "/");
         there.identity.put("iss", there.address() + "/");
         assertThat(signIn("groups").issuer()).isEqualTo(there.address());
@@ -192,7 +192,7 @@ class ProviderHabitsTest {
                 .put("groups", new JsonArray(List.of("Everyone", "dev")));
         assertThat(signIn("groups").name()).isEqualTo("ann@company.example");
         there.userInfo.put("sub", "somebody else");
-        assertThatThrownBy(() -> signIn("groups")).hasMessageContaining("does not tell your name");
+        assertThatThrownBy(() -> signIn("groups")).hasMessageContaining("did not return the claim");
     }
 
     /** It has other names for claims, and writes a single group as a text. */
@@ -228,7 +228,7 @@ class ProviderHabitsTest {
                 .hasMessageNotContaining("number")
                 .returns(Refused.Kind.BEGIN_AGAIN, Refused::kind);
         there.description.put("token_endpoint_auth_methods_supported", new JsonArray(List.of("private_key_jwt")));
-        assertThatThrownBy(() -> signIn("groups")).hasMessageContaining("takes none of client_secret_basic");
+        assertThatThrownBy(() -> signIn("groups")).hasMessageContaining("supports neither client_secret_basic");
     }
 
     @Test
@@ -241,9 +241,8 @@ class ProviderHabitsTest {
                         "a=b", Set.of("admin")));
         assertThat(GroupRoles.parse("").roles()).isEmpty();
         assertThatThrownBy(() -> GroupRoles.parse("dev=editor, CN=ops,OU=groups=admin"))
-                .hasMessageContaining("stands in quotes");
-        assertThatThrownBy(() -> GroupRoles.parse("dev=editor, ops"))
-                .hasMessage("'ops' does not begin with GROUP=ROLE");
+                .hasMessageContaining("must be quoted");
+        assertThatThrownBy(() -> GroupRoles.parse("dev=editor, ops")).hasMessage("'ops' must start with GROUP=ROLE");
         assertThatThrownBy(() -> GroupRoles.parse("\"dev=editor")).hasMessageContaining("GROUP=ROLE");
     }
 }

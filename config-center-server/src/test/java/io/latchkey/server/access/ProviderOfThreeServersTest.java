@@ -88,15 +88,14 @@ class ProviderOfThreeServersTest extends WithThreeServers {
                 Map.of("exp", Date.from(Instant.now().minusSeconds(3_600))))) {
             HttpResponse<String> refused = signIn(1, 2, lie);
             assertThat(refused.statusCode()).isEqualTo(401);
-            assertThat(refused.body()).as("%s", lie).contains("not to be believed");
+            assertThat(refused.body()).as("%s", lie).contains("failed validation");
         }
     }
 
     @Test
     @Tag("access-14")
     void where_the_provider_can_not_be_reached_passwords_and_tokens_of_other_servers_count() {
-        assertThat(send(3, "GET", ACCESS + "provider", "").body())
-                .contains("a name and a password, or a token, still work");
+        assertThat(send(3, "GET", ACCESS + "provider", "").body()).contains("passwords and access tokens still work");
         String token = "Bearer " + token("app", "read orders/").getString("token");
         assertThat(get(3, KEYS + "first", token).statusCode()).isEqualTo(200);
         assertThat(get(3, KEYS + "first", basic("ann", PASSWORD)).statusCode()).isEqualTo(200);

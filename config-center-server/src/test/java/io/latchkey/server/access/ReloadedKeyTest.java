@@ -58,17 +58,17 @@ class ReloadedKeyTest {
 
         assertThat(subject(ReloadedKey.of(one.inPem()))).isEqualTo("CN=one");
         assertThatThrownBy(() -> ReloadedKey.of(new StoreFile(one.certificate(), two.key(), null)))
-                .hasMessageContaining("the private key is not that of the first certificate");
+                .hasMessageContaining("the private key does not match the first certificate");
         assertThatThrownBy(() -> ReloadedKey.of(new StoreFile(one.certificate(), null, null)))
-                .hasMessageContaining("has no private key, but a certificate");
+                .hasMessageContaining("must contain a private key, but contains a certificate");
         assertThatThrownBy(() -> ReloadedKey.of(new StoreFile(one.store(), null, "wrong")))
                 .hasMessageContaining("password");
         Path none = dir.resolve("none.pem");
         assertThatThrownBy(() -> ReloadedKey.of(new StoreFile(one.certificate(), none, null)))
-                .hasMessage("cannot read " + none + ": there is no such file");
+                .hasMessage("cannot read " + none + ": file not found");
         Path words = Files.writeString(dir.resolve("words.pem"), "no certificate");
         assertThatThrownBy(() -> ReloadedKey.of(new StoreFile(words, null, null)))
-                .hasMessageStartingWith(words + " can't be read as certificates or key: ")
+                .hasMessageStartingWith("cannot read certificates or a key from " + words)
                 .hasMessageNotContaining("null");
     }
 
@@ -88,6 +88,6 @@ class ReloadedKeyTest {
         Path key = Files.writeString(dir.resolve("rsa.key"), pem);
         assertThatThrownBy(() -> ReloadedKey.of(new StoreFile(other.certificate(), key, null)))
                 .as("read, and found to be of another certificate")
-                .hasMessageContaining("the private key is not that of the first certificate");
+                .hasMessageContaining("the private key does not match the first certificate");
     }
 }

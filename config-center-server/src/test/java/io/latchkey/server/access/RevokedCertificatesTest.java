@@ -116,7 +116,7 @@ class RevokedCertificatesTest {
         assertThatThrownBy(() -> told(port, client(robot)))
                 .as("the old list stays")
                 .isInstanceOf(IOException.class);
-        assertThat(tls.attention()).contains("a changed file can't be used", ofRobot.toString());
+        assertThat(tls.attention()).contains("cannot load a changed TLS file", ofRobot.toString());
         Files.write(ofRobot, TestRevocations.of(namesake, TOMORROW));
         tls.refresh();
         assertThatThrownBy(() -> told(port, client(robot)))
@@ -131,7 +131,7 @@ class RevokedCertificatesTest {
         PortTls tls = port(old);
         int port = listen(tls);
         assertThat(tls.attention())
-                .isEqualTo("the list of CN=robot in " + old + " should have been replaced " + yesterday);
+                .isEqualTo("the CRL of CN=robot in " + old + " was due for an update at " + yesterday);
         assertThat(told(port, client(other))).isEqualTo("[other]");
         assertThatThrownBy(() -> told(port, client(robot))).isInstanceOf(IOException.class);
     }
@@ -144,12 +144,12 @@ class RevokedCertificatesTest {
         TrustedAuthorities.RevocationLists none = lists(TestRevocations.of(other, TOMORROW));
         none.check(shown, trusted);
         assertThatThrownBy(() -> none.requireCurrent(shown, trusted, now))
-                .hasMessageContaining("has no current list of CN=robot");
+                .hasMessageContaining("has no current CRL from CN=robot");
         none.requireCurrent(shown, shown, now); // trusted himself
         TrustedAuthorities.RevocationLists current = lists(TestRevocations.of(robot, TOMORROW));
         current.requireCurrent(shown, trusted, now);
         assertThatThrownBy(() -> current.requireCurrent(shown, trusted, TOMORROW.plusSeconds(1)))
-                .hasMessageContaining("no current list");
+                .hasMessageContaining("no current CRL");
     }
 
     private static TrustedAuthorities.RevocationLists lists(byte[] list) throws Exception {
@@ -163,11 +163,11 @@ class RevokedCertificatesTest {
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("absent.crl");
         assertThatThrownBy(() -> port(Files.createDirectory(dir.resolve("empty"))))
-                .hasMessageContaining("no file with a list of revoked certificates");
+                .hasMessageContaining("contains no CRL file");
         assertThatThrownBy(() -> port(robot.certificate())).hasMessageContaining(robot.certificate() + " ");
         assertThatThrownBy(() -> port(Files.createFile(dir.resolve("nothing.crl"))))
-                .hasMessageContaining("has no list of revoked certificates");
+                .hasMessageContaining("contains no CRL in PEM or DER format");
         Path forged = Files.write(dir.resolve("forged.crl"), TestRevocations.of(namesake, TOMORROW));
-        assertThatThrownBy(() -> port(forged)).hasMessageContaining("is not signed by that authority");
+        assertThatThrownBy(() -> port(forged)).hasMessageContaining("is not signed by that CA");
     }
 }

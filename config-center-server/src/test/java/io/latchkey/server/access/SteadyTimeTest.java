@@ -27,7 +27,7 @@ class SteadyTimeTest {
             long beforeMs = time.nowMs();
             wallMs += jumpMs;
             assertThat(time.nowMs()).isEqualTo(beforeMs);
-            assertThat(attention.now()).singleElement().asString().contains("has jumped by " + jumpMs / 1_000 + " s");
+            assertThat(attention.now()).singleElement().asString().contains("jumped by " + jumpMs / 1_000 + " s");
             pass(HOUR_MS);
             assertThat(time.nowMs()).isEqualTo(beforeMs + HOUR_MS);
             pass(DAY_MS);

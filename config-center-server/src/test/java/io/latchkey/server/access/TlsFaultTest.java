@@ -29,7 +29,7 @@ class TlsFaultTest {
         assertThat(text(new SSLHandshakeException("Received fatal alert: certificate_unknown")))
                 .endsWith("(Received fatal alert: certificate_unknown); trust me");
         assertThat(text(new RuntimeException(new NotSslRecordException("not an SSL/TLS record: 474554"))))
-                .isEqualTo("what comes is no TLS; speak TLS");
+                .isEqualTo("the peer is not using TLS; speak TLS");
     }
 
     /** What Java's own judge of certificates says of one that lasted from so many days ago until so many days ago. */
@@ -58,8 +58,10 @@ class TlsFaultTest {
 
     @Test
     void the_days_of_a_certificate_are_named_when_they_are_the_trouble() throws Exception {
-        assertThat(judged(2, 1)).startsWith("the certificate of CN=db that it shows has expired: it ended 20");
+        assertThat(judged(2, 1))
+                .startsWith("the certificate of CN=db presented by the peer has expired: it expired at 20");
         assertThat(judged(-1, -2))
-                .startsWith("the certificate of CN=db that it shows is not valid yet, or the clock here is wrong: it");
+                .startsWith(
+                        "the certificate of CN=db presented by the peer is not valid yet, or the local clock is wrong: it");
     }
 }

@@ -90,8 +90,8 @@ class TokenFamiliesTest {
         for (String maker : List.of("ben", "token last")) {
             assertThatThrownBy(() -> make(token("more", "", maker, 0)))
                     .isInstanceOf(AccessRefusal.class)
-                    .hasMessageContaining("ben has made 1000 tokens")
-                    .hasMessageContaining("revoke some");
+                    .hasMessageContaining("ben has reached the limit of 1000 valid tokens")
+                    .hasMessageContaining("revoke unused ones");
         }
         make(token("of-ann", "", "ann", 0));
         change(change -> change.removeToken("t0"));

@@ -41,7 +41,7 @@ class DraftWriteTest {
         leader.submit(Submission.ofServer(new Request.Multi(most)));
         assertThatThrownBy(() -> save("one more", 1))
                 .isInstanceOf(ConfigRefusal.class)
-                .hasMessageContaining("at most 1000 drafts");
+                .hasMessageContaining("more than 1000 drafts");
         save("first", 1_000);
         assertThatThrownBy(() -> save("first", (int) DraftWrite.BYTES_MAX)).isInstanceOf(ConfigRefusal.class);
     }

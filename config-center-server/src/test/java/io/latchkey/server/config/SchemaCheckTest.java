@@ -71,9 +71,9 @@ class SchemaCheckTest {
         assertThat(SchemaText.problem(new JsonObject("{\"items\": {\"type\": \"strng\"}}")))
                 .contains("strng");
         assertThat(SchemaText.problem(new JsonObject("{\"anyOf\": [{\"pattern\": \"(\"}]}")))
-                .contains("no pattern");
+                .contains("invalid pattern");
         assertThat(SchemaText.problem(new JsonObject("{\"$ref\": \"http://localhost:1/a.json\"}")))
-                .contains("lies elsewhere");
+                .contains("external reference");
     }
 
     @Test

@@ -63,20 +63,20 @@ class SyntaxCheckTest {
     @Test
     void the_place_and_the_reason_are_told() {
         wrong(JSON, "{\"a\": 1,\n \"b\": }", 2, 7, "Unexpected character ('}'");
-        wrong(JSON, "{\n// why\n}", 2, 1, "JSON has no comments");
+        wrong(JSON, "{\n// why\n}", 2, 1, "comments are not allowed in JSON");
         wrong(JSON, "{\"a\": 1,\n \"a\": 2}", 2, 5, "Duplicate field 'a'");
-        wrong(JSON, "{}\n{}", 2, 1, "has ended before");
+        wrong(JSON, "{}\n{}", 2, 1, "after the end of the document");
         wrong(JSON, "{\"a\": [1", 1, 9, "Unexpected end-of-input");
-        wrong(JSON, "", 1, 1, "no JSON value");
+        wrong(JSON, "", 1, 1, "expected a JSON value");
         wrong(YAML, "a: 1\n b: 2", 2, 3, "mapping values are not allowed here");
-        wrong(YAML, "a:\n  b: 1\n  b: 2", 3, 3, "'b' is there twice");
-        wrong(YAML, "pool: 1\n\"pool\": 2", 2, 1, "'pool' is there twice");
+        wrong(YAML, "a:\n  b: 1\n  b: 2", 3, 3, "duplicate key 'b'");
+        wrong(YAML, "pool: 1\n\"pool\": 2", 2, 1, "duplicate key 'pool'");
         wrong(YAML, "a: 1\nb: *c", 2, 4, "&c");
         wrong(YAML, "a: 1\nb: \u0001", 2, 4, "U+0001");
         wrong(TOML, "a = 1\nb = = 2", 2, 5, "Unknown token");
         wrong(XML, "<a>\n <b></a>", 2, 7, "</b>");
         wrong(PROPERTIES, "# \\u\na=1\nb=c:\\users", 3, 5, "four hexadecimal digits");
-        wrong(YAML, "a: \u4e2d".getBytes(Charset.forName("GBK")), 1, 4, "save it as UTF-8");
+        wrong(YAML, "a: \u4e2d".getBytes(Charset.forName("GBK")), 1, 4, "as UTF-8");
         wrong(TEXT, "a".getBytes(StandardCharsets.UTF_16), 1, 1, "UTF-16");
     }
 

@@ -102,7 +102,7 @@ class BackupTest {
             Files.write(file, changed);
             assertThatThrownBy(() -> Backup.read(file)).as("byte %d", at).isInstanceOf(IOException.class);
         }
-        assertThatThrownBy(() -> Backup.read(dir)).hasMessageContaining("name one of the backups in it");
+        assertThatThrownBy(() -> Backup.read(dir)).hasMessageContaining("specify a backup file");
         assertThat(dir.resolve("data")).doesNotExist();
     }
 

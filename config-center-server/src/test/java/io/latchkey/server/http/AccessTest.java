@@ -175,7 +175,7 @@ class AccessTest extends WithUsers {
         assertThat(get("/api/v1/access/roles", admin).body()).isEqualTo(before);
         HttpResponse<String> again = call(HttpMethod.DELETE, anonymous, "", "Authorization", admin);
         assertThat(again.statusCode()).isEqualTo(409);
-        assertThat(json(again).getString("detail")).contains("there is nothing to remove");
+        assertThat(json(again).getString("detail")).contains("already has its default rules");
     }
 
     @Test
@@ -186,7 +186,8 @@ class AccessTest extends WithUsers {
                 put(USERS + "ann", new JsonObject().put("roles", new JsonArray()), admin),
                 put(USERS + "ann", new JsonObject().put("disabled", true), admin))) {
             assertThat(refused.statusCode()).isEqualTo(409);
-            assertThat(json(refused).getString("detail")).contains("somebody has to be left who is an administrator");
+            assertThat(json(refused).getString("detail"))
+                    .contains("at least one administrator with a password must remain");
         }
     }
 
@@ -243,7 +244,8 @@ class AccessTest extends WithUsers {
                 .getLong("timeMs");
         assertThat(trail("?key=trail&until=" + deletedMs)).contains("delete config:trail/db/url");
         assertThat(trail("?key=trail&until=" + (deletedMs - 1))).doesNotContain("delete config:trail/db/url");
-        assertThat(get("/api/v1/access/audit?until=now", admin).body()).contains("until is a time in ms");
+        assertThat(get("/api/v1/access/audit?until=now", admin).body())
+                .contains("until must be a Unix time in milliseconds");
     }
 
     @Test
@@ -263,6 +265,6 @@ class AccessTest extends WithUsers {
                 .isEqualTo(403);
         assertThat(get("/api/v1/access/explain?who=nobody-here&verb=read&target=orders", admin)
                         .body())
-                .contains("there is no user 'nobody-here', and no valid token with this id");
+                .contains("'nobody-here' is neither a user nor the ID of a valid access token");
     }
 }

@@ -74,6 +74,7 @@ class AdminKeyTest {
                         "POST /api/v1/cluster/leader",
                         "GET /api/v1/cluster/backup",
                         "DELETE /api/v1/sessions/{session}",
+                        "POST /api/v1/memory/free",
                         "PUT /api/v1/tree",
                         "DELETE /api/v1/tree",
                         "POST /api/v1/tree/copy",
@@ -94,7 +95,7 @@ class AdminKeyTest {
             assertThat(refused.headers().firstValue("WWW-Authenticate")).contains("Bearer realm=\"latchkey-admin\"");
             assertThat(json(refused).getString("type")).isEqualTo("urn:latchkey:problem:admin-key-required");
             assertThat(json(refused).getString("detail"))
-                    .isEqualTo("this takes the administrator's key: send it as Authorization: Bearer KEY, or give"
+                    .isEqualTo("this operation requires the admin key: send it as Authorization: Bearer KEY, or give"
                             + " --admin-key-file");
             assertThat(call(endpoint, "Authorization", "Bearer " + KEY).statusCode())
                     .as(endpoint.template())
@@ -128,7 +129,7 @@ class AdminKeyTest {
             assertThat(refused.body()).doesNotContain("sesame");
         }
         assertThat(json(call(endpoint, "Authorization", "Bearer wrong")).getString("detail"))
-                .startsWith("that is not the administrator's key");
+                .startsWith("invalid admin key");
     }
 
     @Test
@@ -146,7 +147,7 @@ class AdminKeyTest {
                 .allSatisfy(line -> assertThat(line.getLevel()).isEqualTo(Level.WARN))
                 .extracting(ILoggingEvent::getFormattedMessage)
                 .allSatisfy(line -> assertThat(line)
-                        .contains("127.0.0.1", "wrong administrator's key for POST /api/v1/cluster/leader")
+                        .contains("127.0.0.1", "for POST /api/v1/cluster/leader")
                         .doesNotContain("sesame"));
     }
 

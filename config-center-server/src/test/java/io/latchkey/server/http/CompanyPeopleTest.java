@@ -105,7 +105,7 @@ class CompanyPeopleTest extends WithUsers {
 
         HttpResponse<String> refused = approve(ivy);
         assertThat(refused.statusCode()).isEqualTo(409);
-        assertThat(json(refused).getString("detail")).contains("is yours, since " + ivyThere + " is you too");
+        assertThat(json(refused).getString("detail")).contains("(" + ivyThere + " is the same person as you");
         assertThat(approve(joe).statusCode()).isEqualTo(200);
 
         assertThat(user("joe", sameAs(ivyThere)).getJsonArray("samePerson")).containsExactly("ivy", ivyThere);
@@ -115,7 +115,8 @@ class CompanyPeopleTest extends WithUsers {
         user("ann", sameAs("joe"));
         HttpResponse<String> alone = put(USERS + "ann", sameAs("ann"), admin);
         assertThat(alone.statusCode()).as("nobody parts from himself").isEqualTo(409);
-        assertThat(json(alone).getString("detail")).contains("you are ann and joe", "another administrator");
+        assertThat(json(alone).getString("detail"))
+                .contains("ann and joe are your own accounts", "another administrator");
         assertThat(put(USERS + "ann", sameAs(null), "Bearer " + KEY).statusCode())
                 .isEqualTo(200);
         assertThat(get("/api/v1/access/audit?who=ann", admin).body())

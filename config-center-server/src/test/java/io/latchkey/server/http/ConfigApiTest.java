@@ -106,17 +106,17 @@ class ConfigApiTest {
         problem(server.put(key, "x", "If-Match", "*"), 412, "does not exist");
         assertThat(server.put(key, "1", "If-None-Match", "*").statusCode()).isEqualTo(201);
         HttpResponse<String> taken = server.put(key, "1", "If-None-Match", "*");
-        problem(taken, 412, "has version 1");
+        problem(taken, 412, "is at version 1");
         assertThat(json(taken).getInteger("version")).isEqualTo(1);
         assertThat(tag(server.put(key, "2", "If-Match", "\"1\""))).isEqualTo("\"2\"");
         assertThat(tag(server.put(key, "3", "If-Match", "*"))).isEqualTo("\"3\"");
-        problem(server.put(key, "4", "If-Match", "\"2\""), 412, "has version 3");
-        problem(server.delete(key, "If-Match", "\"2\""), 412, "has version 3");
+        problem(server.put(key, "4", "If-Match", "\"2\""), 412, "is at version 3");
+        problem(server.delete(key, "If-Match", "\"2\""), 412, "is at version 3");
         HttpResponse<String> deleted = server.delete(key, "If-Match", "\"3\"");
         assertThat(deleted.statusCode()).isEqualTo(200);
         assertThat(json(deleted).getInteger("version")).isEqualTo(4);
         assertThat(json(deleted).getString("kind")).isEqualTo("DELETE");
-        problem(server.delete(key, "If-Match", "\"4\""), 404, "no key 'conditional'");
+        problem(server.delete(key, "If-Match", "\"4\""), 404, "key 'conditional' not found");
         problem(server.put(key, "x", "If-Match", "\"4\""), 412, "does not exist");
         assertThat(tag(server.put(key, "5", "If-None-Match", "*"))).isEqualTo("\"5\"");
     }
@@ -125,7 +125,7 @@ class ConfigApiTest {
     @CsvSource({"If-Match, 5", "If-Match, '\"1\", 2'", "If-None-Match, '\"5\"'"})
     void conditions_of_another_form_are_refused(String header, String text) {
         problem(server.put(KEY + "formal", "x", header, text), 400, header);
-        problem(server.put(KEY + "formal", "x", "If-Match", "\"1\"", "If-None-Match", "*"), 400, "not both");
+        problem(server.put(KEY + "formal", "x", "If-Match", "\"1\"", "If-None-Match", "*"), 400, "mutually exclusive");
     }
 
     /** As another server or a proxy makes them. */
@@ -133,7 +133,7 @@ class ConfigApiTest {
     @ValueSource(strings = {"\"abc\"", "\"\"", "\"1-gzip\"", "W/\"a,b\" , \"2\"", "\"12345678901\""})
     void a_tag_that_no_key_has_matches_nothing(String tag) {
         server.put(KEY + "tagged", "x");
-        problem(server.put(KEY + "tagged", "y", "If-Match", tag), 412, "has version 1");
+        problem(server.put(KEY + "tagged", "y", "If-Match", tag), 412, "is at version 1");
     }
 
     @Test
@@ -175,12 +175,12 @@ class ConfigApiTest {
         assertThat(json(server.get(NS + "lost/deleted?limit=1")).getJsonArray("keys"))
                 .hasSize(1);
 
-        problem(server.get(keys + "db/url"), 404, "version 2 deleted it", "rollback to version 1");
+        problem(server.get(keys + "db/url"), 404, "deleted in version 2", "rollback to version 1");
         assertThat(server.post(NS + "lost/rollback/db/url", new JsonObject().put("version", 1))
                         .statusCode())
                 .isEqualTo(201);
         assertThat(json(server.get(NS + "lost/deleted")).getJsonArray("keys")).hasSize(1);
-        problem(server.get(NS + "none/deleted"), 404, "no namespace 'none'");
+        problem(server.get(NS + "none/deleted"), 404, "namespace 'none' not found");
 
         server.delete(keys + "db/url");
         server.delete(keys + "kept");
@@ -194,14 +194,14 @@ class ConfigApiTest {
 
     @Test
     void what_is_not_there_is_said_to_be_missing() {
-        problem(server.get(KEY + "none"), 404, "no key 'none' in namespace 'app'");
-        problem(server.get(NS + "none/keys/x"), 404, "no namespace 'none'");
-        problem(server.get(NS + "none/keys"), 404, "no namespace 'none'");
+        problem(server.get(KEY + "none"), 404, "key 'none' not found in namespace 'app'");
+        problem(server.get(NS + "none/keys/x"), 404, "namespace 'none' not found");
+        problem(server.get(NS + "none/keys"), 404, "namespace 'none' not found");
         problem(server.put(NS + "none/keys/x", "v", "If-Match", "\"1\""), 412, "does not exist");
-        problem(server.get(NS + "none/keys"), 404, "no namespace 'none'");
-        problem(server.delete(KEY + "none"), 404, "no key 'none'");
-        problem(server.get(APP + "/history/none"), 404, "no key 'none'");
-        problem(server.delete(NS + "none"), 404, "no namespace 'none'");
+        problem(server.get(NS + "none/keys"), 404, "namespace 'none' not found");
+        problem(server.delete(KEY + "none"), 404, "key 'none' not found");
+        problem(server.get(APP + "/history/none"), 404, "key 'none' not found");
+        problem(server.delete(NS + "none"), 404, "namespace 'none' not found");
         problem(server.post(APP + "/rollback/none", new JsonObject().put("version", 1)), 404, "version 1");
     }
 
@@ -327,14 +327,14 @@ class ConfigApiTest {
     void namespaces_come_and_go() {
         assertThat(server.put(NS + "temp", "").statusCode()).isEqualTo(201);
         assertThat(server.put(NS + "temp", "").statusCode()).isEqualTo(200);
-        problem(server.put(NS + "temp", "", "If-None-Match", "*"), 412, "exists already");
+        problem(server.put(NS + "temp", "", "If-None-Match", "*"), 412, "already exists");
         assertThat(server.get(NS.substring(0, NS.length() - 1)).body()).contains("{\"name\":\"temp\",");
         server.publish("temp", "deep/er/key", "v");
         problem(server.delete(NS + "temp"), 409, "deep/er/key", "delete its keys first");
         server.delete(NS + "temp/keys/deep/er/key");
         assertThat(server.delete(NS + "temp").statusCode()).isEqualTo(204);
-        problem(server.get(NS + "temp/keys"), 404, "no namespace");
-        problem(server.delete(NS + "temp"), 404, "no namespace");
+        problem(server.get(NS + "temp/keys"), 404, "not found");
+        problem(server.delete(NS + "temp"), 404, "not found");
     }
 
     @Test
@@ -409,7 +409,7 @@ class ConfigApiTest {
         server.publish("app", "both", "value");
         server.publish("app", "both/below", "v");
         assertThat(server.delete(KEY + "both").statusCode()).isEqualTo(200);
-        problem(server.get(KEY + "both"), 404, "no key");
+        problem(server.get(KEY + "both"), 404, "not found");
         assertThat(json(server.get(KEY + "both/below")).getString("value")).isEqualTo("v");
         problem(server.put(KEY + "both", "x", "If-Match", "*"), 412, "does not exist");
         assertThat(tag(server.put(KEY + "both", "again", "If-None-Match", "*"))).isEqualTo("\"3\"");
@@ -478,7 +478,7 @@ class ConfigApiTest {
         JsonObject got = json(server.get(KEY + "plain?consistency=linearizable"));
         assertThat(got.getString("value")).isEqualTo("zk again");
         assertThat(got.getInteger("version")).isEqualTo(3);
-        problem(server.put(KEY + "plain", "x", "If-Match", "\"2\""), 412, "has version 3");
+        problem(server.put(KEY + "plain", "x", "If-Match", "\"2\""), 412, "is at version 3");
     }
 
     @Test
@@ -491,7 +491,7 @@ class ConfigApiTest {
                 new Caller(List.of(), false),
                 null,
                 new Request.Create("/config/app/eph", bytes("x"), Acl.OPEN, CreateMode.EPHEMERAL)));
-        problem(server.put(KEY + "eph/below", "x"), 409, "/config/app/eph", "session");
+        problem(server.put(KEY + "eph/below", "x"), 409, "/config/app/eph", "ephemeral");
         assertThat(json(server.get(KEY + "eph")).getString("author")).isEqualTo("session 0x99");
         server.submit(new Request.ExpireSession(0x99));
         problem(server.get(KEY + "eph?consistency=linearizable"), 404);

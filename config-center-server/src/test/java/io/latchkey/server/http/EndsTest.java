@@ -75,7 +75,7 @@ class EndsTest extends WithUsers {
         Stream<String> stream =
                 server.client().sendAsync(open, BodyHandlers.ofLines()).join().body();
         assertThat(revoke(first)).isEqualTo(204);
-        assertThat(stream.reduce("", String::concat)).contains("your token was revoked");
+        assertThat(stream.reduce("", String::concat)).contains("the access token was revoked");
         assertThat(List.of(status(second), status(third), status(other))).containsExactly(401, 401, 200);
     }
 
@@ -211,7 +211,7 @@ class EndsTest extends WithUsers {
                 post(TOKENS, roles("viewer").put("name", "app").put("expiresInMs", 2 * hourMs), bearer(own));
         assertThat(longer.statusCode()).isEqualTo(409);
         long longestMs = json(longer).getLong("longestMs");
-        assertThat(json(longer).getString("detail")).contains("up to " + longestMs);
+        assertThat(json(longer).getString("detail")).contains("at most " + longestMs);
         assertThat(make(bearer(own), roles("viewer").put("expiresInMs", longestMs))
                         .getLong("expiresMs"))
                 .isLessThanOrEqualTo(own.getLong("expiresMs"));
@@ -240,7 +240,7 @@ class EndsTest extends WithUsers {
         assertThat(endless.getLong("expiresMs")).isNull();
         JsonObject both =
                 roles("viewer").put("name", "app").put("neverExpires", true).put("expiresInMs", 5);
-        assertThat(json(post(TOKENS, both, admin)).getString("detail")).contains("not both");
+        assertThat(json(post(TOKENS, both, admin)).getString("detail")).contains("mutually exclusive");
         assertThat(get(TOKENS + "?neverExpires=true", admin).body())
                 .contains(endless.getString("id"))
                 .doesNotContain("\"expiresMs\":1");

@@ -98,7 +98,7 @@ class ExpiryOnThreeServersTest {
                 looks.forEach(Runnable::run);
                 return lease.lost().toCompletableFuture().isDone();
             });
-            assertThat(events.reduce("", String::concat)).as("to its end").contains("your token has expired");
+            assertThat(events.reduce("", String::concat)).as("to its end").contains("the access token has expired");
         }
         assertThat(servers).allMatch(server -> status(server, "Bearer " + token) == 401);
     }

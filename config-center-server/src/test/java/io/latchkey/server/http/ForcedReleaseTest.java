@@ -155,7 +155,7 @@ class ForcedReleaseTest {
         for (HttpResponse<String> refused :
                 List.of(server.post(ADDRESS, wish), server.post(ADDRESS, wish, "Latchkey-Author", "%20%09"))) {
             assertThat(refused.statusCode()).isEqualTo(400);
-            assertThat(json(refused).getString("detail")).contains("send your name", "in the header Latchkey-Author");
+            assertThat(json(refused).getString("detail")).contains("send your name", "in the Latchkey-Author header");
         }
         assertThat(queue("e")).hasSize(1);
         assertThat(take(wish).statusCode()).isEqualTo(200);

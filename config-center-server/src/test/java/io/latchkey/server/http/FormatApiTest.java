@@ -69,7 +69,7 @@ class FormatApiTest {
         HttpResponse<String> written = put("old/keys/app.yaml", BROKEN);
         assertThat(written.statusCode()).isEqualTo(201);
         assertThat(json(written).getJsonArray("warnings").getJsonObject(0).getString("message"))
-                .isEqualTo("'app.yaml' is no YAML: line 2, column 3: mapping values are not allowed here");
+                .isEqualTo("'app.yaml' is not valid YAML: line 2, column 3: mapping values are not allowed here");
         assertThat(server.get(API + "old/keys/app.yaml?raw").body()).isEqualTo(BROKEN);
         assertThat(json(put("old/keys/app.yaml", "a: 1")).containsKey("warnings"))
                 .isFalse();

@@ -102,7 +102,7 @@ class GrayTest {
             String promote = path("first", "/" + gray.getInteger("number") + "/promote");
             HttpResponse<String> refused = server.post(promote, new JsonObject());
             assertThat(refused.statusCode()).as("11 came meanwhile").isEqualTo(409);
-            assertThat(refused.body()).contains("changed-since", "'pool.max' (now version 2)", "by force");
+            assertThat(refused.body()).contains("changed-since", "'pool.max' (now version 2)", "force the promotion");
             JsonObject change = Served.json(server.get(path("first", "/" + gray.getInteger("number"))))
                     .getJsonArray("changes")
                     .getJsonObject(1);

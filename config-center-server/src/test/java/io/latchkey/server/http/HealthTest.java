@@ -41,7 +41,7 @@ class HealthTest {
 
     @Test
     void what_parts_of_the_server_say_stands_there() {
-        server.parts.attention().lasts("audit", "the audit trail can't be written");
-        assertThat(attention()).isEqualTo("[\"the audit trail can't be written\"]");
+        server.parts.attention().lasts("audit", "cannot write the audit log");
+        assertThat(attention()).isEqualTo("[\"cannot write the audit log\"]");
     }
 }

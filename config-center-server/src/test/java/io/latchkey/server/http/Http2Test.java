@@ -116,7 +116,7 @@ class Http2Test {
             assertThat(server.get("/livez").statusCode()).as("from the reserve").isEqualTo(200);
             HttpResponse<String> more = server.get("/api/v1/namespaces");
             assertThat(more.statusCode()).isEqualTo(503);
-            assertThat(more.body()).contains("there are 3 requests in progress already");
+            assertThat(more.body()).contains("the limit of 3 concurrent requests is reached");
         }
         int status = 503;
         while (status == 503) { // until the server has heard that they have ended

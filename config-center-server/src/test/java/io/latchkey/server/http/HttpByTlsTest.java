@@ -69,8 +69,8 @@ class HttpByTlsTest {
                             Instant.now().plus(DAYS - 1, ChronoUnit.DAYS),
                             Instant.now().plus(DAYS, ChronoUnit.DAYS));
             assertThat(answer(client, secure, "/readyz?verbose"))
-                    .contains("the certificate in " + certificate.certificate() + " ends " + ends
-                            + ": put a new one in its place");
+                    .contains("the certificate in " + certificate.certificate() + " expires at " + ends
+                            + "; replace the file");
             assertThat(answer(client, secure, "/metrics"))
                     .containsPattern("latchkey_http_certificate_expiry_seconds " + ends.getEpochSecond() + "(\\.0)?\n")
                     .contains("latchkey_certificate_expiry_seconds{port=\"http\"} " + ends.getEpochSecond() + "\n");
@@ -94,7 +94,7 @@ class HttpByTlsTest {
                     .build();
             assertThat(client.send(approve, BodyHandlers.ofString()).body())
                     .as("whoever has its certificate would be two people")
-                    .contains("'robot' has no password and so counts as a program, which can't approve");
+                    .contains("'robot' has no password, so it is a service account and cannot approve");
             String ann = new JsonObject()
                     .put("user", "ann")
                     .put("password", PASSWORD)

@@ -49,8 +49,8 @@ class HttpRefusalsTest {
             assertThat(answer)
                     .startsWith("HTTP/1.1 400 ")
                     .contains("Content-Type: application/problem+json\r\n", "urn:latchkey:problem:other-scheme")
-                    .endsWith("\"detail\":\"this port speaks TLS: its address begins with https://\"}");
-            awaitLine("/127.0.0.1:", "no TLS", "https://127.0.0.1:" + server.port());
+                    .endsWith("\"detail\":\"this port requires TLS; use an https:// URL\"}");
+            awaitLine("/127.0.0.1:", "plaintext request", "https://127.0.0.1:" + server.port());
         }
     }
 
@@ -63,7 +63,7 @@ class HttpRefusalsTest {
             assertThatThrownBy(((SSLSocket) socket)::startHandshake)
                     .isInstanceOf(IOException.class)
                     .hasMessageContaining("SSL message");
-            awaitLine("/127.0.0.1:", "speaks TLS", "http://127.0.0.1:" + server.port(), "http.tlsCertificate");
+            awaitLine("/127.0.0.1:", "attempted TLS", "http://127.0.0.1:" + server.port(), "http.tlsCertificate");
         }
     }
 }

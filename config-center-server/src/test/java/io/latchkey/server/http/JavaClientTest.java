@@ -73,7 +73,7 @@ class JavaClientTest {
         assertThatThrownBy(() -> get(client.publish("shop/url", "mine", 1)))
                 .cause()
                 .isInstanceOf(ConfigConflictException.class)
-                .hasMessage("key shop/url: expected version 1, but it has another version");
+                .hasMessage("key shop/url: expected version 1, but it has a different version");
         try (ConfigView view = client.view("shop").ready(LONG)) {
             assertThat(view.entry("url"))
                     .hasValueSatisfying(entry -> assertThat(entry.version()).isEqualTo(4));
@@ -135,7 +135,7 @@ class JavaClientTest {
                         .put("rel/a", "1".repeat(600_000))
                         .put("rel/b", "1".repeat(600_000))
                         .publish())
-                .hasMessageContaining("publish in several");
+                .hasMessageContaining("split it into several releases");
     }
 
     @Test
@@ -180,7 +180,7 @@ class JavaClientTest {
             for (String key : List.of("latin1", "gbk")) {
                 assertThatThrownBy(() -> view.get(key))
                         .isInstanceOf(ConfigFormatException.class)
-                        .hasMessageStartingWith("key texts/" + key + ": its value is not text in UTF-8");
+                        .hasMessageStartingWith("key texts/" + key + ": the value is not valid UTF-8");
                 assertThatThrownBy(() -> view.getString(key, "")).isInstanceOf(ConfigFormatException.class);
             }
             assertThat(view.getBytes("latin1"))

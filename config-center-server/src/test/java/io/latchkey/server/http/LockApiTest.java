@@ -459,11 +459,11 @@ class LockApiTest {
         opens.forEach((body, word) -> badRequest(server.post(LEASES, body), word));
         Map<JsonObject, String> wishes = Map.of(
                 new JsonObject(),
-                "\"lease\" is missing",
+                "\"lease\" is required",
                 wish("x"),
-                "that is no lease",
+                "invalid lease ID",
                 wish("%%%"),
-                "that is no lease",
+                "invalid lease ID",
                 wish(lease).put("waitMs", -1),
                 "from 0 to 50000",
                 wish(lease).put("waitMs", 50_001),
@@ -475,13 +475,13 @@ class LockApiTest {
                 wish(lease).put("attempt", "a".repeat(101)),
                 "1 to 100",
                 wish(lease).put("owner", "ä".repeat(101)),
-                "at most 200 bytes",
+                "must not exceed 200 bytes",
                 wish(lease).put("wait", 1),
                 "unknown field \"wait\"");
         wishes.forEach((body, word) -> badRequest(acquire("wrong", body), word));
-        badRequest(release("wrong", lease, "0x12"), "a number as a string");
-        badRequest(release("wrong", lease, "0"), "a number as a string");
-        badRequest(server.get(LEASES + "/x"), "that is no lease");
+        badRequest(release("wrong", lease, "0x12"), "the fencing token as a string");
+        badRequest(release("wrong", lease, "0"), "the fencing token as a string");
+        badRequest(server.get(LEASES + "/x"), "invalid lease ID");
         for (String name :
                 List.of("a%2F..%2Fb", "lock-0000000001", "a/..", "%00", "a".repeat(513), "a/".repeat(32) + "a")) {
             refused(acquire(name, wish(lease)), 400, "bad-name");

@@ -44,7 +44,7 @@ class LongestLifeTest extends WithUsers {
         for (JsonObject wish : List.of(viewer().put("expiresInMs", 61 * DAY_MS), viewer().put("neverExpires", true))) {
             HttpResponse<String> refused = make(wish);
             assertThat(refused.statusCode()).isEqualTo(409);
-            assertThat(json(refused).getString("detail")).contains("at most 60 days", "http.tokenDaysMax");
+            assertThat(json(refused).getString("detail")).contains("must not exceed 60 days", "http.tokenDaysMax");
         }
     }
 

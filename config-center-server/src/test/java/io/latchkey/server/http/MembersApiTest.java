@@ -80,7 +80,7 @@ class MembersApiTest {
         assertThat(json(server.delete(MEMBERS + "/9")).getJsonArray("members")).hasSize(1);
         HttpResponse<String> again = server.delete(MEMBERS + "/9");
         assertThat(again.statusCode()).isEqualTo(404);
-        assertThat(json(again).getString("detail")).isEqualTo("server 9 is no member: members are [1]");
+        assertThat(json(again).getString("detail")).isEqualTo("server 9 is not a member; current members: [1]");
     }
 
     @Test
@@ -123,8 +123,7 @@ class MembersApiTest {
                                         .add(new JsonObject().put("serverId", 4).put("address", "d.example:2888"))));
         assertThat(refused.statusCode()).isEqualTo(409);
         assertThat(json(refused).getString("type")).isEqualTo("urn:latchkey:problem:members-not-ready");
-        assertThat(json(refused).getString("detail"))
-                .contains("server 4 does not run yet, or is not up to date. Start it with peers.servers");
+        assertThat(json(refused).getString("detail")).contains("server 4 is not running or not synchronized");
         assertThat(json(server.get(MEMBERS)).getJsonArray("members")).hasSize(1);
     }
 
@@ -133,17 +132,17 @@ class MembersApiTest {
             delimiter = '|',
             quoteCharacter = '`',
             value = {
-                "{} | name servers to \"add\"",
-                "{\"remove\": [1]} | no server with a vote would be left",
+                "{} | must contain servers in \"add\"",
+                "{\"remove\": [1]} | at least one voting server",
                 "{\"remove\": [0]} | must be a number from 1 to 254",
-                "{\"remove\": 1} | must be a list",
+                "{\"remove\": 1} | must be an array",
                 "{\"remvoe\": [1]} | unknown field \"remvoe\"",
-                "{\"add\": [1]} | must hold objects like",
+                "{\"add\": [1]} | must contain objects such as",
                 "{\"add\": [{\"serverId\": 2}]} | \"address\" must be the host:port",
                 "{\"add\": [{\"serverId\": 2, \"address\": \"x\"}]} | must be host:port",
-                "{\"add\": [{\"serverId\": 2, \"address\": \"0.0.0.0:1\"}]} | where nobody can dial it",
-                "{\"add\": [{\"serverId\": 2, \"address\": \"a.example:2888\"}]} | two servers would be at a.example:2888",
-                "{\"add\": [{\"serverId\": 2, \"address\": \"x:1\", \"weight\": -1}]} | a weight is 0 to 1000",
+                "{\"add\": [{\"serverId\": 2, \"address\": \"0.0.0.0:1\"}]} | wildcard address",
+                "{\"add\": [{\"serverId\": 2, \"address\": \"a.example:2888\"}]} | must not share the address a.example:2888",
+                "{\"add\": [{\"serverId\": 2, \"address\": \"x:1\", \"weight\": -1}]} | weight must be between 0 and 1000",
                 "{\"add\": [{\"serverId\": 2, \"address\": \"x:1\", \"kind\": \"JUDGE\"}]} | VOTER or OBSERVER",
                 "{\"add\": [{\"serverId\": 2, \"address\": \"x:1\", \"port\": 3}]} | unknown field \"port\"",
             })
@@ -161,8 +160,8 @@ class MembersApiTest {
                 .isEqualTo(1);
         HttpResponse<String> refused = server.post("/api/v1/cluster/leader", new JsonObject().put("serverId", 2));
         assertThat(refused.statusCode()).isEqualTo(409);
-        assertThat(json(refused).getString("detail")).isEqualTo("there is no server 2: members are [1]");
+        assertThat(json(refused).getString("detail")).isEqualTo("server 2 is not a member; current members: [1]");
         assertThat(json(server.post("/api/v1/cluster/leader", new JsonObject())).getString("detail"))
-                .isEqualTo("server 1 is the only member, so no other server can lead");
+                .isEqualTo("cannot transfer leadership: server 1 is the only member");
     }
 }

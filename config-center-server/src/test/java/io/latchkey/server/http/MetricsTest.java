@@ -178,7 +178,7 @@ class MetricsTest {
         for (String path : List.of("/readyz?verbose", "/api/v1/cluster")) {
             assertThat(server.get(path).body())
                     .contains("\"diskHangs\":true")
-                    .contains("the disk hangs: a write to the journal has been under way for 17 s");
+                    .contains("disk stalled: a journal write has been in progress for 17 s");
         }
     }
 

@@ -84,10 +84,11 @@ class NamespaceRemovalTest {
                 ConfigView view = client.view("shop").ready(LONG)) {
             await(view, "50");
             assertThat(ok(server.delete(API + "shop" + WITH_SETTINGS + "&dryRun=true")))
-                    .isEqualTo(new JsonObject("{\"name\": \"shop\", \"drafts\": 1, \"gray\": 1}"));
+                    .isEqualTo(new JsonObject(
+                            "{\"name\": \"shop\", \"replacesEarlier\": false, \"drafts\": 1, \"gray\": 1}"));
             HttpResponse<String> early = server.delete(API + "shop" + WITH_SETTINGS);
             assertThat(early.statusCode()).isEqualTo(409);
-            assertThat(early.body()).contains("still has the key 'pool.max'");
+            assertThat(early.body()).contains("contains key 'pool.max'");
             ok(server.delete(API + "shop/keys/pool.max"));
             assertThat(furniture("shop")).isEqualTo("ours refuse 1 1");
 
@@ -123,7 +124,7 @@ class NamespaceRemovalTest {
         ok(server.delete(API + "old"));
         ok(server.put(API + "old", ""));
         assertThat(furniture("old")).isEqualTo("ours refuse 1 1");
-        assertThat(server.delete(API + "old?dryRun=true").body()).contains("give both");
+        assertThat(server.delete(API + "old?dryRun=true").body()).contains("dryRun requires");
         assertThat(server.delete(API + "old?withSettings=1").body()).contains("true or false");
     }
 

@@ -158,7 +158,7 @@ class NamespaceRoomTest {
         server.publish("wild", "folder/a", "1");
         fill(0);
         server.hears(2, new JsonObject().put("role", "FOLLOWING").put("dataBytesMax", 3_000_000));
-        assertThat(attention()).contains("drafts: writes that add data to it are refused");
+        assertThat(attention()).contains("drafts: writes that add data to it are rejected");
         assertThat(server.put(NS + "wild/keys/folder/a", "2").statusCode()).isEqualTo(409);
         assertThat(server.delete(NS + "wild/keys/folder").statusCode()).isEqualTo(200);
     }

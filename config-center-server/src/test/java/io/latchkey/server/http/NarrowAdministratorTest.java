@@ -36,7 +36,7 @@ class NarrowAdministratorTest extends WithUsers {
         HttpResponse<String> refused = get("/api/v1/cluster/backup", ops);
         assertThat(refused.statusCode()).isEqualTo(403);
         assertThat(json(refused).getString("detail"))
-                .contains("a backup has everything in it", "the role admin", "no rule of ops (of-ops) allows: read");
+                .contains("a backup contains all data", "role admin", "no rule of ops (of-ops) allows: read");
         assertThat(call(HttpMethod.HEAD, "/api/v1/cluster/backup", "", "Authorization", ops)
                         .statusCode())
                 .isEqualTo(403);
@@ -133,7 +133,7 @@ class NarrowAdministratorTest extends WithUsers {
         HttpResponse<String> refused = delete(ANONYMOUS, ops);
         assertThat(refused.statusCode()).isEqualTo(403);
         assertThat(json(refused).getString("detail"))
-                .contains("the role anonymous allows everybody nearly everything", "all that the role admin allows");
+                .contains("role anonymous grants almost all permissions", "all permissions of role admin");
         assertThat(put(ANONYMOUS, rules("write path:/"), ops).statusCode()).isEqualTo(403);
         assertThat(get(ROLES, admin).body()).contains("read path:/app");
         assertThat(put(ANONYMOUS, rules(), ops).statusCode()).as("less for all").isEqualTo(200);
@@ -178,7 +178,7 @@ class NarrowAdministratorTest extends WithUsers {
             HttpResponse<String> refused = post("/api/v1/access/tokens", wish, nobody);
             assertThat(refused.statusCode()).isEqualTo(409);
             assertThat(json(refused).getString("detail"))
-                    .startsWith("there is no role '" + role + "' that you could give; there are admin")
+                    .startsWith("role '" + role + "' does not exist or you cannot grant it; available roles: admin")
                     .doesNotContain("secret-", "of-una");
         }
     }

@@ -132,7 +132,7 @@ class OtherClustersTest extends WithUsers {
     void a_cluster_that_does_not_answer_is_named() {
         HttpResponse<String> answer = home.get("/api/v1/clusters/gone/namespaces");
         assertThat(answer.statusCode()).isEqualTo(502);
-        assertThat(json(answer).getString("title")).isEqualTo("No answer from gone");
-        assertThat(json(answer).getString("detail")).contains("does not answer", "http.otherClusters");
+        assertThat(json(answer).getString("title")).isEqualTo("No response from gone");
+        assertThat(json(answer).getString("detail")).contains("is not responding", "http.otherClusters");
     }
 }

@@ -259,11 +259,11 @@ class ProviderSignInTest {
     @Tag("access-16")
     void others_are_not() {
         assertThat(json(signIn("cem", "sales", CLIENT, key)).getString("detail"))
-                .contains("in no group");
+                .contains("not in any group");
         assertThat(json(signIn("ben", "dev", "another", key)).getString("detail"))
-                .contains("not to be believed");
+                .contains("failed validation");
         assertThat(json(signIn("ben", "dev", CLIENT, foreign)).getString("detail"))
-                .contains("not to be believed");
+                .contains("failed validation");
     }
 
     private static String name(String subject, String preferred) {
@@ -311,7 +311,7 @@ class ProviderSignInTest {
                 .isEqualTo(200);
         HttpResponse<String> refused = signIn("off", "dev", CLIENT, key);
         assertThat(refused.statusCode()).isEqualTo(409);
-        assertThat(json(refused).getString("detail")).contains("'off' is disabled here, who may be you");
+        assertThat(json(refused).getString("detail")).contains("the disabled user 'off' may be the same person");
     }
 
     @Test
@@ -320,7 +320,7 @@ class ProviderSignInTest {
         for (JsonObject wish : List.of(roles("admin"), new JsonObject().put("password", PASSWORD))) {
             HttpResponse<String> refused = put("gia", wish);
             assertThat(refused.statusCode()).isEqualTo(409);
-            assertThat(json(refused).getString("detail")).contains("'gia' is a person who signs in with " + issuer);
+            assertThat(json(refused).getString("detail")).contains("'gia' is an SSO user of " + issuer);
         }
         JsonObject disabled = json(put("gia", roles("editor").put("disabled", true)));
         assertThat(disabled.getString("provider")).isEqualTo(issuer);
@@ -357,7 +357,7 @@ class ProviderSignInTest {
         }
         HttpResponse<String> refused = signIn("kim", "dev", CLIENT, key, said -> said.subject("kim"));
         assertThat(refused.statusCode()).isEqualTo(409);
-        assertThat(json(refused).getString("detail")).contains("'kim' is disabled here, who may be you");
+        assertThat(json(refused).getString("detail")).contains("the disabled user 'kim' may be the same person");
     }
 
     /** A server of the release before writes a user without what it does not know. */
@@ -384,7 +384,7 @@ class ProviderSignInTest {
         for (Consumer<JWTClaimsSet.Builder> lie : lies) {
             HttpResponse<String> refused = signIn("ben", "dev", CLIENT, key, lie);
             assertThat(refused.statusCode()).isEqualTo(401);
-            assertThat(json(refused).getString("detail")).contains("not to be believed");
+            assertThat(json(refused).getString("detail")).contains("failed validation");
         }
     }
 
@@ -402,7 +402,7 @@ class ProviderSignInTest {
     void a_password_counts_while_the_provider_is_down() throws IOException {
         try (Served alone = servedWith("http://127.0.0.1:" + Ports.free())) {
             HttpResponse<String> refused = alone.get("/api/v1/access/provider");
-            assertThat(json(refused).getString("detail")).contains("a name and a password, or a token, still work");
+            assertThat(json(refused).getString("detail")).contains("passwords and access tokens still work");
             String basic = Base64.getEncoder().encodeToString(("ann:" + PASSWORD).getBytes(StandardCharsets.UTF_8));
             HttpResponse<String> me =
                     alone.send(alone.request("/api/v1/access/me").header("Authorization", "Basic " + basic));
@@ -435,7 +435,7 @@ class ProviderSignInTest {
 
     @Test
     void people_get_a_page_in_their_language_and_programs_a_problem() {
-        String[][] languages = {{"de, en;q=0.5", "Please begin again"}, {"zh-CN,zh;q=0.9,en;q=0.8", "请重新登录"}};
+        String[][] languages = {{"de, en;q=0.5", "This sign-in has expired"}, {"zh-CN,zh;q=0.9,en;q=0.8", "请重新登录"}};
         for (String[] language : languages) {
             HttpResponse<String> page = server.send(server.request(OidcConfig.CALLBACK + "?code=1&state=x&other=y")
                     .header("Accept", "text/html,application/xhtml+xml,*/*;q=0.8")

@@ -106,16 +106,16 @@ class ReleaseApiTest {
     @Test
     void what_can_not_be_meant_is_refused_in_words() {
         refused(server.post(API + "bad/releases", new JsonObject()), 400, "bad-request", "\"changes\"");
-        refused(publish("bad", put("a", "1"), put("a", "2")), 400, "bad-request", "'a' is listed twice");
+        refused(publish("bad", put("a", "1"), put("a", "2")), 400, "bad-request", "duplicate key 'a'");
         refused(publish("bad", put("a", "1").put("delete", true)), 400, "bad-request", "one of");
         refused(publish("bad", put("a//b", "1")), 400, "bad-name", "a//b");
         refused(publish("bad", put("a", "1").put("versoin", 1)), 400, "bad-request", "versoin");
-        refused(publish("bad", new JsonObject().put("key", "a").put("valueBase64", "%")), 400, "bad-request", "base64");
+        refused(publish("bad", new JsonObject().put("key", "a").put("valueBase64", "%")), 400, "bad-request", "Base64");
         refused(server.get(API + "bad/values"), 404, "not-found");
         refused(server.get(API + "bad/releases"), 404, "not-found");
         refused(server.get(API + "bad/keys/a?at=yesterday"), 400, "bad-request", "2026-");
-        refused(server.get(API + "bad/keys/a?at=2999-01-01T00:00:00Z"), 400, "bad-request", "not come yet");
-        refused(server.get(API + "bad/keys/a?at=3"), 404, "not-found", "no release 3");
+        refused(server.get(API + "bad/keys/a?at=2999-01-01T00:00:00Z"), 400, "bad-request", "is in the future");
+        refused(server.get(API + "bad/keys/a?at=3"), 404, "not-found", "release 3 of namespace");
     }
 
     @Test
@@ -146,14 +146,14 @@ class ReleaseApiTest {
         server.publish("undo", "a", "3");
         String undo = API + "undo/releases/2/undo";
         HttpResponse<String> refusal = server.post(undo, new JsonObject());
-        refused(refusal, 409, "changed-since", "'a' (now version 3)", "by force");
+        refused(refusal, 409, "changed-since", "'a' (now version 3)", "force the rollback");
         HttpResponse<String> done =
                 server.post(undo, new JsonObject().put("force", true).put("comment", "did not work"));
         assertThat(done.statusCode()).as(done.body()).isEqualTo(201);
         assertThat(json(done).getString("kind")).isEqualTo("ROLLBACK");
         assertThat(json(done).getInteger("restores")).isEqualTo(2);
         assertThat(values("undo", "")).isEqualTo(Map.of("a", "1", "b", "1", "c", "1"));
-        refused(server.post(API + "undo/releases/9/undo", new JsonObject()), 404, "not-found", "newest is 4");
+        refused(server.post(API + "undo/releases/9/undo", new JsonObject()), 404, "not-found", "latest is 4");
     }
 
     @Test
@@ -242,7 +242,7 @@ class ReleaseApiTest {
                 server.post(API + "some/restore", wish.put("versions", new JsonObject())),
                 400,
                 "bad-request",
-                "no key");
+                "at least one key");
     }
 
     @Test
@@ -265,7 +265,7 @@ class ReleaseApiTest {
         String then = Instant.ofEpochMilli(first.getLong("timeMs")).toString();
         assertThat(server.get(API + "time/keys/a?raw&at=" + then).body()).isEqualTo("1");
         String before = Instant.ofEpochMilli(first.getLong("timeMs") - 1).toString();
-        refused(server.get(API + "time/keys/a?at=" + before), 404, "not-found", "then");
+        refused(server.get(API + "time/keys/a?at=" + before), 404, "not-found", "at that time");
         String offset = URLEncoder.encode("2020-01-01T00:00:00+01:00", StandardCharsets.UTF_8);
         assertThat(values("time", "?at=" + offset)).isEmpty();
     }

@@ -130,13 +130,13 @@ class ReviewTest extends WithUsers {
         done(server.put(API + "bank/keys/rate", "1", "Authorization", ben));
         refused(put(API + "bank/settings", new JsonObject().put("review", true), ben), 403);
         done(put(API + "bank/settings", new JsonObject().put("review", true), admin));
-        refused(server.put(API + "bank/keys/rate", "2", "Authorization", ben), 409, "approved drafts only", "override");
-        refused(call(HttpMethod.DELETE, API + "bank/keys/rate", "", "Authorization", admin), 409, "approved");
+        refused(server.put(API + "bank/keys/rate", "2", "Authorization", ben), 409, "requires review", "bypass review");
+        refused(call(HttpMethod.DELETE, API + "bank/keys/rate", "", "Authorization", admin), 409, "requires review");
         JsonObject change = new JsonObject()
                 .put(
                         "changes",
                         new JsonArray().add(new JsonObject().put("key", "rate").put("value", "2")));
-        refused(post(API + "bank/releases", change, ben), 409, "approved drafts only");
+        refused(post(API + "bank/releases", change, ben), 409, "requires review");
         try (ZooKeeper stock = connected()) {
             assertThatThrownBy(() -> stock.setData("/config/bank/rate", new byte[] {'2'}, -1))
                     .isInstanceOf(KeeperException.NoAuthException.class);
@@ -145,21 +145,21 @@ class ReviewTest extends WithUsers {
         }
 
         done(draft("bank/rate", "2", ben));
-        refused(post(API + "bank/releases", drafts(true), ben), 409, "nobody has approved", "'rate'");
+        refused(post(API + "bank/releases", drafts(true), ben), 409, "not approved", "'rate'");
         JsonObject seen =
                 drafts(new JsonArray().add(new JsonObject().put("key", "rate").put("version", 1)));
-        refused(post(API + "bank/approvals", seen, ben), 409, "is yours");
+        refused(post(API + "bank/approvals", seen, ben), 409, "your own draft");
         String token = "Bearer "
                 + json(post(
                                 "/api/v1/access/tokens",
                                 new JsonObject().put("name", "bot").put("roles", new JsonArray().add("of-ben")),
                                 ben))
                         .getString("token");
-        refused(post(API + "bank/approvals", seen, token), 409, "a token of an application can't approve");
-        refused(post(API + "bank/approvals", seen, "Bearer " + KEY), 403, "signed in");
+        refused(post(API + "bank/approvals", seen, token), 409, "an application token cannot approve");
+        refused(post(API + "bank/approvals", seen, "Bearer " + KEY), 403, "signed-in user");
         done(post(API + "bank/approvals", seen, cleo));
         done(draft("bank/rate", "3", ben));
-        refused(post(API + "bank/releases", drafts(true), ben), 409, "nobody has approved");
+        refused(post(API + "bank/releases", drafts(true), ben), 409, "not approved");
         refused(post(API + "bank/approvals", seen, cleo), 409, "'rate' (now version 2)");
         seen.getJsonArray("drafts").getJsonObject(0).put("version", 2);
         done(post(API + "bank/approvals", seen, cleo));
@@ -170,7 +170,7 @@ class ReviewTest extends WithUsers {
 
         change.put("override", true);
         refused(post(API + "bank/releases", change, ben), 403);
-        refused(post(API + "bank/releases", change, admin), 400, "say why");
+        refused(post(API + "bank/releases", change, admin), 400, "requires a reason");
         HttpResponse<String> emergency = post(API + "bank/releases", change.put("comment", "all is down"), admin);
         done(emergency);
         assertThat(json(emergency).getString("kind")).isEqualTo("OVERRIDE");
@@ -204,20 +204,23 @@ class ReviewTest extends WithUsers {
             done(saved);
             assertThat(json(saved).getInteger("approvalsMissing")).isEqualTo(2);
             assertThat(json(saved).getBoolean("byProgram")).isTrue();
-            refused(post(API + "mill/releases", drafts(true), eve), 409, "'a' need the approval of two people");
+            refused(
+                    post(API + "mill/releases", drafts(true), eve),
+                    409,
+                    "'a' were written by a service account and require two approvals");
             for (int i = 0; i < 2; i++) { // eve may have the token
-                approve(eve, "'a' need another person's approval: a program wrote them");
+                approve(eve, "'a' were written by a service account and require one more approval");
             }
-            refused(post(API + "mill/releases", drafts(true), eve), 409, "'a' need another person's approval");
+            refused(post(API + "mill/releases", drafts(true), eve), 409, "require one more approval");
             if (program.equals(job)) {
-                refused(post(API + "mill/approvals", seen("a", 1), dan), 409, "dan has made the token");
+                refused(post(API + "mill/approvals", seen("a", 1), dan), 409, "dan created the token");
             }
             JsonObject waits = json(get(API + "mill/drafts/a", eve));
             assertThat(waits.getInteger("approvalsMissing")).isEqualTo(1);
             assertThat(waits.getString("approvedBy")).isNull();
             approve(flo, "");
             done(put(USERS + "flo", new JsonObject().put("samePersonAs", "eve"), admin));
-            refused(post(API + "mill/releases", drafts(true), eve), 409, "'a' need another person's approval");
+            refused(post(API + "mill/releases", drafts(true), eve), 409, "require one more approval");
             done(put(USERS + "flo", new JsonObject().putNull("samePersonAs"), admin));
             HttpResponse<String> published = post(API + "mill/releases", drafts(true), eve);
             done(published);
@@ -248,14 +251,14 @@ class ReviewTest extends WithUsers {
         done(server.put(API + "fund/keys/tax", "1", "Authorization", admin));
         done(put(API + "fund/settings", new JsonObject().put("review", true), admin));
         JsonObject unseen = new JsonObject("{\"percent\": 5, \"changes\": [{\"key\": \"fee\", \"value\": \"2\"}]}");
-        refused(post(API + "fund/gray", unseen, ben), 409, "drafts that say who gets them first");
+        refused(post(API + "fund/gray", unseen, ben), 409, "drafts with gray release rules");
         assertThat(saveFirst("fund/drafts/fee", "2", "{\"labels\": {\"zone\": \"a\"}}"))
                 .isEqualTo("{\"labels\":{\"zone\":\"a\"},\"addresses\":[],\"percent\":100,\"priority\":0}");
         JsonObject publish = drafts(new JsonArray().add("fee")).put("comment", "some first");
-        refused(post(API + "fund/releases", publish, ben), 409, "nobody has approved", "'fee'");
+        refused(post(API + "fund/releases", publish, ben), 409, "not approved", "'fee'");
         done(post(API + "fund/approvals", seen("fee", 1), cleo));
         saveFirst("fund/drafts/fee", "2", "{\"percent\": 50}");
-        refused(post(API + "fund/releases", publish, ben), 409, "nobody has approved", "'fee'");
+        refused(post(API + "fund/releases", publish, ben), 409, "not approved", "'fee'");
         done(post(API + "fund/approvals", seen("fee", 2), cleo));
         HttpResponse<String> begun = post(API + "fund/releases", publish, ben);
         done(begun);
@@ -282,7 +285,7 @@ class ReviewTest extends WithUsers {
                 post(API + "fund/gray/" + late + "/promote", new JsonObject(), ben),
                 409,
                 "'tax' (now version 2)",
-                "abort it");
+                "abort");
         done(call(HttpMethod.DELETE, API + "fund/gray/" + late, "", "Authorization", ben));
         unreviewed("fund");
     }
@@ -295,10 +298,10 @@ class ReviewTest extends WithUsers {
         done(begun);
         done(put(API + "till/settings", new JsonObject().put("review", true), admin));
         String promote = API + "till/gray/" + json(begun).getInteger("number") + "/promote";
-        refused(post(promote, new JsonObject(), admin), 409, "nobody has approved gray release 1");
-        refused(put(API + "till/gray/1", new JsonObject().put("percent", 90), admin), 409, "nobody has approved");
+        refused(post(promote, new JsonObject(), admin), 409, "gray release 1 is not approved");
+        refused(put(API + "till/gray/1", new JsonObject().put("percent", 90), admin), 409, "not approved");
         assertThat(live("till/a")).isEqualTo("1");
-        refused(post(promote, new JsonObject().put("override", true), admin), 400, "has to say why");
+        refused(post(promote, new JsonObject().put("override", true), admin), 400, "requires a reason");
         JsonObject now = new JsonObject().put("override", true).put("comment", "tills stand still");
         refused(post(promote, now, ben), 403, "administer config:till");
         HttpResponse<String> promoted = post(promote, now, admin);
@@ -327,9 +330,12 @@ class ReviewTest extends WithUsers {
         done(server.put(API + "fork/keys/a", "1", "Authorization", admin));
         done(server.put(API + "fork/drafts/a?first=%7B%22percent%22%3A5%7D", "2", "Authorization", admin));
         done(server.put(API + "fork/drafts/b", "2", "Authorization", admin));
-        refused(post(API + "fork/releases", drafts(true), admin), 409, "'a' and 'b'", "publish them apart");
-        refused(server.put(API + "fork/drafts/a?first=some", "2", "Authorization", admin), 400, "is JSON");
-        refused(server.put(API + "fork/drafts/a?first=%7B%7D", "2", "Authorization", admin), 400, "for everybody");
+        refused(post(API + "fork/releases", drafts(true), admin), 409, "'a' and 'b'", "publish them separately");
+        refused(server.put(API + "fork/drafts/a?first=some", "2", "Authorization", admin), 400, "must be JSON");
+        refused(
+                server.put(API + "fork/drafts/a?first=%7B%7D", "2", "Authorization", admin),
+                400,
+                "a subset of instances");
     }
 
     private static JsonObject overriding() {
@@ -363,9 +369,9 @@ class ReviewTest extends WithUsers {
                     .isEqualTo(who.equals(ida) ? "another namespace" : "rate");
         }
         for (String other : List.of("rate-east", "rate+db", "application", "application-prod")) {
-            refused(server.put(API + other + "/keys/a", "2", "Authorization", ben), 409, "approved drafts only");
+            refused(server.put(API + other + "/keys/a", "2", "Authorization", ben), 409, "requires review");
             JsonObject gray = new JsonObject("{\"percent\": 5, \"changes\": [{\"key\": \"a\", \"value\": \"2\"}]}");
-            refused(post(API + other + "/gray", gray, admin), 409, "approved drafts only");
+            refused(post(API + other + "/gray", gray, admin), 409, "requires review");
         }
         try (ZooKeeper stock = connected()) {
             for (String path : List.of("/config/rate/a", "/config/rate", "/config/rate-east/a")) {
@@ -378,7 +384,7 @@ class ReviewTest extends WithUsers {
             stock.create("/config/rate/folder", null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
         }
         done(draft("rate-east/a", "2", admin));
-        refused(post(API + "rate-east/releases", drafts(true), admin), 409, "nobody has approved", "'a'");
+        refused(post(API + "rate-east/releases", drafts(true), admin), 409, "not approved", "'a'");
         done(post(API + "rate-east/approvals", seen("a", 1), ben));
         done(post(API + "rate-east/releases", drafts(true), admin));
         assertThat(live("rate-east/a")).isEqualTo("2");
@@ -386,7 +392,7 @@ class ReviewTest extends WithUsers {
         // only what is called like it
         settle("rate", admin, overriding().put("reviewOverlays", false));
         done(server.put(API + "rate-east/keys/a", "3", "Authorization", ben));
-        refused(server.put(API + "rate/keys/a", "3", "Authorization", ben), 409, "approved drafts only");
+        refused(server.put(API + "rate/keys/a", "3", "Authorization", ben), 409, "requires review");
         unreviewed("rate");
     }
 
@@ -409,20 +415,20 @@ class ReviewTest extends WithUsers {
         assertThat(settle("rent", ben, end).getBoolean("review")).isTrue();
         JsonObject bot = new JsonObject().put("name", "bot").put("roles", new JsonArray().add("of-ben"));
         String token = "Bearer " + json(post("/api/v1/access/tokens", bot, ben)).getString("token");
-        refused(put(API + "rent/settings", end, token), 409, "two people end reviews");
+        refused(put(API + "rent/settings", end, token), 409, "requires requests from two users");
         settle("rent", ben, new JsonObject().put("reviewOverlays", false));
         assertThat(settle("rent", amy, end).getBoolean("review"))
                 .as("ben has agreed to less")
                 .isTrue();
         settle("rent", ben, new JsonObject()); // starts over
         settle("rent", ben, end);
-        refused(put(API + "rent/settings", end.copy().put("override", true), amy), 400, "say why");
+        refused(put(API + "rent/settings", end.copy().put("override", true), amy), 400, "requires a reason");
 
         JsonObject deletion = new JsonObject("{\"changes\": [{\"key\": \"a\", \"delete\": true}]}");
         done(post(API + "rent/releases", deletion.mergeIn(overriding()), amy));
         done(call(HttpMethod.DELETE, API + "rent?withSettings=true", "", "Authorization", amy));
         done(put(API + "rent", new JsonObject(), ben));
-        refused(server.put(API + "rent/keys/a", "2", "Authorization", ben), 409, "approved drafts only");
+        refused(server.put(API + "rent/keys/a", "2", "Authorization", ben), 409, "requires review");
 
         done(put(USERS + "amy", new JsonObject().put("samePersonAs", "ben"), admin));
         assertThat(settle("rent", amy, end).getBoolean("review")).isTrue();
@@ -444,8 +450,8 @@ class ReviewTest extends WithUsers {
         done(server.put(API + "small/keys/a", "12345", "Authorization", admin));
         done(put(API + "small/settings", new JsonObject().put("nodes", 3).put("bytes", 10), admin));
         done(server.put(API + "small/keys/b/c", "1234", "Authorization", admin));
-        refused(server.put(API + "small/keys/d", "", "Authorization", admin), 409, "the limit of the namespace");
-        refused(server.put(API + "small/keys/a", "1234567", "Authorization", admin), 409, "the limit of the namespace");
+        refused(server.put(API + "small/keys/d", "", "Authorization", admin), 409, "limit of the namespace");
+        refused(server.put(API + "small/keys/a", "1234567", "Authorization", admin), 409, "limit of the namespace");
         done(server.put(API + "small/keys/a", "123456", "Authorization", admin));
         try (ZooKeeper stock = connected()) {
             assertThatThrownBy(() -> stock.setData("/config/small/a", new byte[7], -1))

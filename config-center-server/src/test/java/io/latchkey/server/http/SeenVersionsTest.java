@@ -39,6 +39,7 @@ class SeenVersionsTest extends WithUsers {
             DELETE /api/v1/access/tokens/{token}                       a token never changes
             DELETE /api/v1/access/users/{user}                         whoever it is now is to go
             POST   /api/v1/access/users/{user}/sign-out                whoever it is now is to go
+            POST   /api/v1/memory/free                                 purges history only
             DELETE /api/v1/sessions/{session}                          a session is never another one
             POST   /api/v1/cluster/leader                              names who is to lead, whoever does now
             POST   /api/v1/tree/copy                                   only to where nothing is

@@ -249,7 +249,7 @@ class SignInTest extends WithUsers {
         }
         server.post("/api/v1/access/sign-out", new JsonObject(), "Cookie", cookie);
         for (Stream<String> tab : tabs) {
-            assertThat(tab.reduce("", String::concat)).contains("your sign-in has ended");
+            assertThat(tab.reduce("", String::concat)).contains("your login has expired");
         }
     }
 

@@ -154,8 +154,8 @@ class SignedInClientsTest {
             assertThatThrownBy(() -> ConfigClient.connect(
                             refused.connectTimeout(Duration.ofHours(1)).build()))
                     .isInstanceOf(ServiceUnavailableException.class)
-                    .hasMessageContaining("lets this client in")
-                    .hasMessageContaining("the sign-in was refused");
+                    .hasMessageContaining("cannot open a session")
+                    .hasMessageContaining("authentication failed");
         }
     }
 
@@ -180,7 +180,7 @@ class SignedInClientsTest {
                             .toCompletableFuture()
                             .join())
                     .hasCauseInstanceOf(ServiceUnavailableException.class)
-                    .hasMessageContaining("the sign-in was refused");
+                    .hasMessageContaining("authentication failed");
         }
     }
 
@@ -262,7 +262,7 @@ class SignedInClientsTest {
                     .as("to its end")
                     .singleElement()
                     .asString()
-                    .contains("sign-in-required", "your token has expired");
+                    .contains("sign-in-required", "the access token has expired");
         }
         assertThat(server.send(server.request("/api/v1/namespaces").header("Authorization", "Bearer " + token))
                         .statusCode())
@@ -356,7 +356,7 @@ class SignedInClientsTest {
                         .connectTimeout(Duration.ofSeconds(1))
                         .build()))
                 .isInstanceOf(ServiceUnavailableException.class)
-                .hasMessageContaining("no connection by TLS");
+                .hasMessageContaining("TLS handshake failed");
     }
 
     private static ZooKeeper stock(int at, ZKClientConfig config) throws Exception {

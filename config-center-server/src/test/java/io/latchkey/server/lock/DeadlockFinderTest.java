@@ -98,7 +98,7 @@ class DeadlockFinderTest {
         locks.join(ANN, "b");
         Deadlock deadlock = one();
         assertThat(deadlock.waits()).extracting(Wait::session).containsExactly(CAT, ANN, BOB);
-        assertThat(deadlock.describe()).contains("session 0x3 waits first for a and waits for a");
+        assertThat(deadlock.describe()).contains("session 0x3 is queued first for a and waits for a");
     }
 
     @Test

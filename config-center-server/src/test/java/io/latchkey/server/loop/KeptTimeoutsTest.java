@@ -16,7 +16,10 @@ import io.netty.channel.uring.IoUringIoHandler;
 import io.netty.util.concurrent.ThreadAwareExecutor;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.Delayed;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -154,10 +157,15 @@ class KeptTimeoutsTest {
         BlockingQueue<Integer> ran = new LinkedBlockingQueue<>();
         try {
             loops.schedule(() -> ran.add(0), 1, TimeUnit.HOURS);
-            for (int ms : List.of(40, 20, 30, 1)) {
-                loops.schedule(() -> ran.add(ms), ms, TimeUnit.MILLISECONDS);
-            }
-            for (int ms : List.of(1, 20, 30, 40)) {
+            // Scheduled on the loop, so that no timer runs before all are queued. A pause can reorder the deadlines.
+            SortedMap<Delayed, Integer> byDeadline = new TreeMap<>();
+            loops.submit(() -> {
+                        for (int ms : List.of(40, 20, 30, 1)) {
+                            byDeadline.put(loops.schedule(() -> ran.add(ms), ms, TimeUnit.MILLISECONDS), ms);
+                        }
+                    })
+                    .get();
+            for (int ms : byDeadline.values()) {
                 assertThat(ran.poll(1, TimeUnit.MINUTES)).isEqualTo(ms);
             }
         } finally {

@@ -30,7 +30,7 @@ class QuietLogTest {
         eachSecondFor(86_400, "x");
         assertThat(told.messages()).hasSizeBetween(20, 30);
         assertThat(told.messages().subList(0, 3))
-                .containsExactly("x", "x (and 59 more like this)", "x (and 359 more like this)");
+                .containsExactly("x", "x (59 similar messages suppressed)", "x (359 similar messages suppressed)");
     }
 
     @Test

@@ -83,13 +83,17 @@ class DataRoomTest {
     void people_hear_of_it_before_data_are_refused() {
         assertThat(room.attention(tree(DATA_BYTES / 10), MEMBERS)).isNull();
         assertThat(room.attention(tree((int) (room.bytesMax(MEMBERS) * 3 / 4) - 10_000), MEMBERS))
-                .startsWith("data take 7")
-                .contains("percent of what this heap can hold", "at 100 percent", "jvm.options", "latchkey memory");
+                .startsWith("data uses 7")
+                .contains(
+                        "percent of the limit derived from this server's heap",
+                        "at 100 percent",
+                        "jvm.options",
+                        "latchkey memory");
         DataTree full = tree((int) room.bytesMax(MEMBERS));
         assertThat(room.isFull(full, MEMBERS)).isTrue();
         assertThat(room.attention(full, MEMBERS))
-                .contains("writes that add data are refused; reads, locks and deletions continue");
+                .contains("writes that add data are rejected; reads, locks and deletions continue");
         room.heard(2, room.bytesMax(MEMBERS) / 2);
-        assertThat(room.attention(full, MEMBERS)).contains("the heap of server 2, the smallest, can hold");
+        assertThat(room.attention(full, MEMBERS)).contains("the smallest heap (server 2)");
     }
 }

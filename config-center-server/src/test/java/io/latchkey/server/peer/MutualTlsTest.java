@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Links under mutual TLS. */
 class MutualTlsTest extends OnSockets {
     private static final Predicate<String> REFUSED =
-            line -> line.contains("does not trust the certificate shown to it");
+            line -> line.contains("does not trust the certificate presented to it");
 
     @TempDir
     private Path dir;

@@ -51,9 +51,9 @@ class NamesakesTest extends OnSockets {
         assertThat(one.attention())
                 .singleElement()
                 .asString()
-                .startsWith("two servers say that they are server 2, at 127.0.0.1:")
-                .endsWith(": give each an id of its own");
-        assertThat(three.attention()).singleElement().asString().startsWith("two servers say that they are server 2");
+                .startsWith("two servers use ID 2, at 127.0.0.1:")
+                .endsWith("; each server must have a unique ID");
+        assertThat(three.attention()).singleElement().asString().startsWith("two servers use ID 2");
     }
 
     private final AtomicLong nanos = new AtomicLong();
@@ -87,7 +87,7 @@ class NamesakesTest extends OnSockets {
             namesakes.refusedBy(3);
         }
         assertThat(namesakes.found())
-                .containsExactly("server 3 refuses this one since it is linked to another server 2:"
-                        + " give each an id of its own");
+                .containsExactly("server 3 rejects this server because it is connected to another server with ID 2;"
+                        + " each server must have a unique ID");
     }
 }

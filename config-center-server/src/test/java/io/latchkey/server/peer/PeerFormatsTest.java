@@ -61,7 +61,7 @@ class PeerFormatsTest {
         escape[escape.length - 1] = 27;
         assertThatThrownBy(() -> HandshakeCodec.decode(escape))
                 .isInstanceOf(ProtocolException.class)
-                .hasMessageContaining("a cluster is named by");
+                .hasMessageContaining("a cluster name must consist of");
     }
 
     @Test
@@ -139,7 +139,7 @@ class PeerFormatsTest {
         FrameDecoder decoder = new FrameDecoder(0);
         decoder.limit(300, 0, FrameSeal.with(nonce(9)));
         assertThatThrownBy(() -> decoder.feed(Unpooled.buffer().writeInt(3), collecting(new ArrayList<>())))
-                .hasMessageContaining("no check value");
+                .hasMessageContaining("no authentication code");
     }
 
     private static FrameDecoder.Sink collecting(List<byte[]> seen) {
@@ -164,7 +164,7 @@ class PeerFormatsTest {
         ByteBuf header = Unpooled.buffer().writeInt(length);
         assertThatThrownBy(() -> decoder.feed(header, collecting(new ArrayList<>())))
                 .isInstanceOf(ProtocolException.class)
-                .hasMessageContaining("are allowed");
+                .hasMessageContaining("exceeds the limit");
     }
 
     @Test
@@ -239,6 +239,6 @@ class PeerFormatsTest {
         log.warn("a", "fifth");
         assertThat(lines.list)
                 .extracting(ILoggingEvent::getFormattedMessage)
-                .containsExactly("first", "other", "fourth (and 2 more like this)", "fifth");
+                .containsExactly("first", "other", "fourth (2 similar messages suppressed)", "fifth");
     }
 }

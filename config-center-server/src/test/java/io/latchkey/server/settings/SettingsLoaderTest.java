@@ -62,7 +62,7 @@ class SettingsLoaderTest {
     @Test
     void a_server_may_be_listed_again_if_it_is_the_same() throws Exception {
         assertThat(serversOf("1=a:2888,2=b:2888,2=b:2888")).isEqualTo(serversOf("1=a:2888,2=b:2888"));
-        assertThatThrownBy(() -> serversOf("1=a:2888,2=b:2888,2=c:2888")).hasMessageContaining("each once");
+        assertThatThrownBy(() -> serversOf("1=a:2888,2=b:2888,2=c:2888")).hasMessageContaining("unique IDs");
     }
 
     @Test
@@ -158,7 +158,7 @@ class SettingsLoaderTest {
                 .containsExactly(
                         "latchkey.yaml, line 2: \"clinet\" is not a setting; did you mean \"client\"?",
                         "latchkey.yaml, line 5: \"client.prot\" is not a setting; did you mean \"client.port\"?",
-                        "latchkey.yaml, line 9: \"http.port\" is given twice",
+                        "latchkey.yaml, line 9: duplicate key \"http.port\"",
                         "id in latchkey.yaml, line 1: \"300\" must be a whole number from 1 to 254",
                         "client.port in latchkey.yaml, line 6: \"many\" must be a whole number from 0 to 65535, or none");
     }
@@ -168,39 +168,39 @@ class SettingsLoaderTest {
             delimiter = '|',
             value = {
                 "client: 5 | line 1: \"client\" must be a section",
-                "- a | a configuration consists of",
+                "- a | the configuration must be a mapping",
                 "id: [1] | line 1: id must be a whole number from 1 to 254",
                 "id: {a: 1} | line 1: id must be a whole number",
-                "id: 'x | this is not YAML",
-                "id: 1 : 2 | this is not YAML",
+                "id: 'x | invalid YAML",
+                "id: 1 : 2 | invalid YAML",
                 "engine: {tickMs: 5s} | \"5s\" must be a whole number from 1 to 1000, without a unit",
                 "http: {enabled: perhaps} | http.enabled in latchkey.yaml, line 1: \"perhaps\" must be true or false",
                 "engine: {shortEpochs: 255} | engine.shortEpochs in latchkey.yaml, line 1: \"255\" must be true or false",
-                "peers: {servers: {1: a}} | ; server 1 has \"a\", which is not of that form",
-                "peers: {servers: 'a:1,b:1'} | for example 1=host1:2888,2=host2:2888; \"a:1\" does not begin with an id",
-                "peers: {servers: {300: 'a:1'}} | ; id 300 is not in 1 to 254",
-                "peers: {servers: {1: 'a:0'}} | must be a server list",
-                "peers: {servers: '1=a:1,1=b:1'} | ; two servers have id 1",
+                "peers: {servers: {1: a}} | ; server 1 has the invalid address \"a\"",
+                "peers: {servers: 'a:1,b:1'} | for example 1=host1:2888,2=host2:2888; \"a:1\" must start with a server ID",
+                "peers: {servers: {300: 'a:1'}} | ; ID 300 is not between 1 and 254",
+                "peers: {servers: {1: 'a:0'}} | must be a comma-separated list of servers",
+                "peers: {servers: '1=a:1,1=b:1'} | ; duplicate server ID 1",
                 "peers: {servers: {1: 'a:1 observer'}} | ; all servers are observers",
-                "peers: {servers: {1: 'a:1 weight=x'}} | must be a server list",
-                "client: {superDigest: 'super:secret'} | the value must be user:digest, the digest 28 characters",
-                "peers: {servers: '1=::1:2888'} | must be a server list",
-                "peers: {secret: short} | the value must be a text of 16 to 1024 characters",
-                "{id: 4, peers: {servers: {1: 'a:1', 2: 'b:1'}}} | this server is 4, but peers.servers in latchkey.yaml, line 1 has only [1, 2]",
-                "{id: 1, peers: {servers: {1: 'a:1', 2: '0.0.0.0:1'}}} | nobody can dial server 2 at 0.0.0.0:1",
-                "{client: {port: 8080}} | both name port 8080 of this server",
-                "{client: {port: 99}, peers: {servers: {1: 'a:99', 2: 'b:1'}}} | both name port 99 of this server",
-                "http: {address: 0.0.0.0} | \"0.0.0.0\" is reached by other machines, which needs TLS and a user",
-                "client: {minSessionTimeoutMs: 50000} | 50000 ms, must not be longer than the longest, 40000 ms",
+                "peers: {servers: {1: 'a:1 weight=x'}} | must be a comma-separated list of servers",
+                "client: {superDigest: 'super:secret'} | the value must be user:digest, where the digest is 28 characters",
+                "peers: {servers: '1=::1:2888'} | must be a comma-separated list of servers",
+                "peers: {secret: short} | the value must be a string of 16 to 1024 characters",
+                "{id: 4, peers: {servers: {1: 'a:1', 2: 'b:1'}}} | server ID 4 is not listed in peers.servers in latchkey.yaml, line 1, which contains [1, 2]",
+                "{id: 1, peers: {servers: {1: 'a:1', 2: '0.0.0.0:1'}}} | server 2 has the wildcard address 0.0.0.0:1",
+                "{client: {port: 8080}} | both use port 8080",
+                "{client: {port: 99}, peers: {servers: {1: 'a:99', 2: 'b:1'}}} | both use port 99",
+                "http: {address: 0.0.0.0} | \"0.0.0.0\" is reachable from other hosts, which requires TLS and a user",
+                "client: {minSessionTimeoutMs: 50000} | 50000 ms, must not exceed the maximum, 40000 ms",
                 "peers: {frameBytesMax: 20000000, unsentBytesMax: 10000000, servers: {1: 'a:1', 2: 'b:1'}} | must be at least peers.frameBytesMax",
-                "client: {fourLetterWords: [toolong]} | must be a list of words of four letters",
-                "client: {fourLetterWords: [[a]]} | a single value is expected here",
-                "http: {otherClusters: {staging: 'latchkey.example:8080'}} | is no address that begins with https:// or http://",
-                "http: {otherClusters: {'a/b': 'https://a.example'}} | does not begin with a name of 1 to 40 letters",
-                "http: {otherClusters: {staging: 'http://a.example'}} | would go to staging in clear text: use https://",
-                "http: {clientsOf: [spring-cloud-config, consul]} | \"consul\" is none of them",
-                "http: {clientsOf: [nacos], port: 65000} | look for a port that is 1000 higher, and there is none",
-                "{http: {clientsOf: [nacos]}, client: {port: 9080}} | http.nacosGrpcPort both name port 9080",
+                "client: {fourLetterWords: [toolong]} | must be a list of four-letter commands",
+                "client: {fourLetterWords: [[a]]} | expected a single value",
+                "http: {otherClusters: {staging: 'latchkey.example:8080'}} | must be an http:// or https:// URL",
+                "http: {otherClusters: {'a/b': 'https://a.example'}} | must start with a name of 1 to 40 letters",
+                "http: {otherClusters: {staging: 'http://a.example'}} | would be sent to staging in plaintext; use https://",
+                "http: {clientsOf: [spring-cloud-config, consul]} | \"consul\" is not one of them",
+                "http: {clientsOf: [nacos], port: 65000} | plus 1000, which exceeds 65535",
+                "{http: {clientsOf: [nacos]}, client: {port: 9080}} | http.nacosGrpcPort both use port 9080",
             })
     void wrong_yaml_is_refused_with_a_line_that_helps(String text, String problem) throws Exception {
         assertThat(problemsOfYaml(text)).contains(problem);
@@ -218,7 +218,7 @@ class SettingsLoaderTest {
         ResolvedSettings settings = SettingsLoader.load(null, env, Map.of());
         assertThat(EffectiveYaml.print(settings))
                 .doesNotContain("hush")
-                .contains("secret is set, and not shown  # environment: LATCHKEY_PEERS_SECRET in the environment");
+                .contains("secret is set (hidden)  # environment: LATCHKEY_PEERS_SECRET in the environment");
         assertThat(ServerConfig.of(settings).toString()).doesNotContain("hush");
     }
 
@@ -247,9 +247,9 @@ class SettingsLoaderTest {
                 "super:D/InIHSb7yEEbrWz8b9l71RjZJU=");
         assertThat(SettingsLoader.load(null, Map.of(), flags).notices())
                 .containsExactly(
-                        "--client-super-digest: every user of this machine can read it in the list of processes; use"
+                        "--client-super-digest is visible to all users of this machine in the process list; use"
                                 + " LATCHKEY_CLIENT_SUPER_DIGEST instead",
-                        "--http-admin-key: every user of this machine can read it in the list of processes; use"
+                        "--http-admin-key is visible to all users of this machine in the process list; use"
                                 + " --http-admin-key-file FILE or LATCHKEY_HTTP_ADMIN_KEY instead");
         assertThat(SettingsLoader.load(null, Map.of("LATCHKEY_HTTP_ADMIN_KEY", "hush hush hush hush"), Map.of())
                         .notices())
@@ -263,7 +263,7 @@ class SettingsLoaderTest {
         assertThat(config.peers()).isNotNull();
         assertThat(config.peers().trust().secret()).isEqualTo("from a file, long enough");
         assertThat(problemsOfYaml("peers: {servers: {1: 'a:1', 2: 'b:1'}, secretFile: /none/such}"))
-                .contains("peers.secretFile in latchkey.yaml, line 1: cannot read /none/such: there is no such file");
+                .contains("peers.secretFile in latchkey.yaml, line 1: cannot read /none/such: file not found");
     }
 
     @Test
@@ -279,7 +279,7 @@ class SettingsLoaderTest {
         assertThat(config.toString() + EffectiveYaml.print(settings)).doesNotContain("hush");
         assertThat(EffectiveYaml.print(
                         SettingsLoader.load(null, Map.of(), Map.of(Settings.HTTP_ADMIN_KEY, "hush hush hush hush"))))
-                .contains("adminKey is set, and not shown  # flag: --http-admin-key")
+                .contains("adminKey is set (hidden)  # flag: --http-admin-key")
                 .doesNotContain("hush");
     }
 
@@ -309,11 +309,11 @@ class SettingsLoaderTest {
     void a_wrong_administrators_key_is_told_and_not_repeated() throws Exception {
         Path file = file("key", "hush hush hush hush\n");
         assertThat(problemsOfYaml("http: {adminKey: hush hush hush hush, adminKeyFile: " + file + "}"))
-                .contains("give http.adminKey or http.adminKeyFile, not both");
+                .contains("http.adminKey and http.adminKeyFile are mutually exclusive");
         assertThat(problemsOfYaml("http: {adminKey: hush hush hush hush, adminKeyRequired: false}"))
-                .contains("an administrator's key is set, but this says that no key is required");
+                .contains("must not be false while an admin key is configured");
         assertThat(problemsOfYaml("http: {adminKey: hush}"))
-                .contains("must be a text of 16 to 1024 characters")
+                .contains("must be a string of 16 to 1024 characters")
                 .doesNotContain("hush");
         assertThat(problemsOfYaml("http: {adminKeyFile: /none/such}"))
                 .contains("http.adminKeyFile in latchkey.yaml, line 1: cannot read /none/such");
@@ -321,7 +321,7 @@ class SettingsLoaderTest {
                 .contains("short must have at least 16 characters");
         for (String key : List.of("hush hush hush hüsh", "hush hush hush\nhush")) {
             assertThat(problemsOfYaml("http: {adminKeyFile: " + file("odd", key) + "}"))
-                    .contains("all of ASCII")
+                    .contains("all ASCII")
                     .doesNotContain("hush");
         }
     }
@@ -330,16 +330,16 @@ class SettingsLoaderTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "servers: {1: 'localhost:1', 2: 'b:2888'} | peers.servers in latchkey.yaml, line 1: server 2 is at b:2888,",
-                "servers: {1: 'a:1', 2: 'b:1'}, cluster: blue | server 1 is at a:1,",
-                "servers: {1: 'a:1', 2: 'b:1'}, secret: a secret of many characters | server 1 is at a:1,",
-                "servers: {1: 'localhost:1', 2: '127.0.0.1:2'}, address: '::' | \"::\" is reached from elsewhere",
+                "servers: {1: 'localhost:1', 2: 'b:2888'} | peers.servers in latchkey.yaml, line 1: server 2 is at b:2888 and",
+                "servers: {1: 'a:1', 2: 'b:1'}, cluster: blue | server 1 is at a:1 and",
+                "servers: {1: 'a:1', 2: 'b:1'}, secret: a secret of many characters | server 1 is at a:1 and",
+                "servers: {1: 'localhost:1', 2: '127.0.0.1:2'}, address: '::' | binds to \"::\"",
             })
     void servers_on_several_machines_must_prove_that_they_belong_together(String peers, String place) throws Exception {
         assertThat(problemsOfYaml("peers: {" + peers + "}"))
                 .contains(place)
-                .contains("set peers.cluster, and peers.secretFile (or peers.tlsCertificate, peers.tlsKey and"
-                        + " peers.tlsAuthority), on all servers; or set peers.insecure to true to do without");
+                .contains("set peers.cluster and either peers.secretFile or peers.tlsCertificate, peers.tlsKey and"
+                        + " peers.tlsAuthority. To disable this check, set peers.insecure to true");
         assertThat(yaml("peers: {" + peers + ", insecure: true}").peers()).isNotNull();
     }
 
@@ -360,7 +360,7 @@ class SettingsLoaderTest {
         assertThat(config.peers()).isNotNull();
         assertThat(config.peers().trust())
                 .isEqualTo(new PeerCredentials("blue", null, new PeerCredentials.Tls(pem, pem, pem), false));
-        assertThat(problemsOfYaml(servers + "tlsCertificate: " + pem + "}")).contains("give all three");
+        assertThat(problemsOfYaml(servers + "tlsCertificate: " + pem + "}")).contains("peer TLS requires");
         assertThat(problemsOfYaml(servers + "tlsKey: /none/such}"))
                 .contains("peers.tlsKey in latchkey.yaml, line 1: cannot read /none/such");
     }
@@ -403,7 +403,7 @@ class SettingsLoaderTest {
         assertThatThrownBy(() -> load(null, Map.of("LATCHKEY_CLIENT_ADDRESS", host), Map.of()))
                 .hasMessageContaining("must be a host name or address, without a port");
         assertThatThrownBy(() -> serversOf("1=" + host + ":2888,2=other:2888"))
-                .hasMessageContaining("must be a server list: ");
+                .hasMessageContaining("must be a comma-separated list of servers");
     }
 
     @ParameterizedTest
@@ -413,7 +413,7 @@ class SettingsLoaderTest {
                         .notices())
                 .singleElement()
                 .asString()
-                .startsWith("LATCHKEY_DATA_DIR in the environment: " + path + " is taken letter by letter, as /");
+                .startsWith("LATCHKEY_DATA_DIR in the environment: " + path + " is used literally, as /");
         assertThat(SettingsLoader.load(null, Map.of("LATCHKEY_DATA_DIR", "/data/a~b"), Map.of())
                         .notices())
                 .isEmpty();
@@ -422,7 +422,7 @@ class SettingsLoaderTest {
     /** The second would be taken for the first one's address for clients, and the server would be alone. */
     @Test
     void servers_behind_a_semicolon_are_refused() {
-        assertThatThrownBy(() -> serversOf("1=a:2888;2=b:2888")).hasMessageContaining("separated by commas");
+        assertThatThrownBy(() -> serversOf("1=a:2888;2=b:2888")).hasMessageContaining("comma-separated");
     }
 
     /** As in a list that was copied and not changed everywhere: the others may be enough to serve. */
@@ -431,14 +431,14 @@ class SettingsLoaderTest {
         Map<String, String> list = Map.of("LATCHKEY_PEERS_SERVERS", "1=a:2888,2=b:2888,3=b:2888");
         assertThat(SettingsLoader.load(null, list, Map.of()).notices())
                 .containsExactly("LATCHKEY_PEERS_SERVERS in the environment: servers 2 and 3 have the same address,"
-                        + " b:2888; one of the two is wrong");
+                        + " b:2888");
     }
 
     /** A list of servers that was not filled in must not lead to a server that is alone. */
     @Test
     void an_empty_variable_is_refused_unless_empty_is_a_value() throws Exception {
         assertThatThrownBy(() -> serversOf(" "))
-                .hasMessageStartingWith("LATCHKEY_PEERS_SERVERS in the environment is empty: unset it, or give it a");
+                .hasMessageStartingWith("LATCHKEY_PEERS_SERVERS in the environment is empty; unset it, or set it to a");
         assertThat(load(null, Map.of("LATCHKEY_CLIENT_FOUR_LETTER_WORDS", ""), Map.of())
                         .clients()
                         .fourLetterWords())
@@ -457,16 +457,16 @@ class SettingsLoaderTest {
                 "LATCHKEY_CA",
                 "y");
         assertThat(SettingsLoader.load(null, environment, Map.of()).notices())
-                .containsExactly("LATCHKEY_CLIENT_PROT in the environment is not a setting, and has no effect;"
+                .containsExactly("ignoring the unknown environment variable LATCHKEY_CLIENT_PROT;"
                         + " did you mean \"LATCHKEY_CLIENT_PORT\"?");
     }
 
     @Test
     void files_that_cannot_be_read_are_named() throws Exception {
         assertThatThrownBy(() -> load(dir.resolve("none.yaml"), Map.of(), Map.of()))
-                .hasMessage("there is no file " + dir.resolve("none.yaml"));
+                .hasMessage("file not found: " + dir.resolve("none.yaml"));
         Path binary = Files.write(dir.resolve("b.yaml"), new byte[] {(byte) 0xff, (byte) 0xfd});
-        assertThatThrownBy(() -> load(binary, Map.of(), Map.of())).hasMessageContaining("is not text in UTF-8");
+        assertThatThrownBy(() -> load(binary, Map.of(), Map.of())).hasMessageContaining("is not valid UTF-8");
         assertThatThrownBy(() -> load(dir, Map.of(), Map.of())).hasMessageContaining("cannot read");
     }
 

@@ -49,7 +49,7 @@ class SettingsTextTest {
         byte[] path = "# 目录\ndataDir=/数据\nclientPort=2182\n".getBytes(Charset.forName("GBK"));
         assertThatThrownBy(() -> clientPort("zoo.cfg", path))
                 .isInstanceOf(ConfigException.class)
-                .hasMessageEndingWith("zoo.cfg is not text in UTF-8, see line 2: save it in UTF-8");
+                .hasMessageEndingWith("zoo.cfg is not valid UTF-8 at line 2; save it as UTF-8");
     }
 
     /** As where a volume was not mounted, or a disk was full. */

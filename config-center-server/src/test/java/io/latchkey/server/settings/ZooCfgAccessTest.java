@@ -86,7 +86,7 @@ class ZooCfgAccessTest {
     void with_a_port_for_tls_alone_there_is_no_other() throws Exception {
         ResolvedSettings settings = read("secureClientPort=2281");
         assertThat(settings.find(Settings.CLIENT_PORT)).isNull();
-        assertThat(EffectiveYaml.print(settings)).contains("  port: none  # file: clientPort, absent in zoo.cfg\n");
+        assertThat(EffectiveYaml.print(settings)).contains("  port: none  # file: clientPort");
         assertThat(read("secureClientPort=2281\nclientPort=2182").find(Settings.CLIENT_PORT))
                 .isEqualTo(2182);
         assertThat(read("secureClientPort=2281\nserver.1=a.example:2888:3888;2183")
@@ -119,16 +119,16 @@ class ZooCfgAccessTest {
     @CsvSource(
             delimiter = '#',
             value = {
-                "admin.needClientAuth=true # everybody on this machine may use HTTP API",
-                "admin.forceHttps=true # in clear text until LATCHKEY_HTTP_TLS_CERTIFICATE",
-                "ssl.clientHostnameVerification=true # taken from any host",
-                "DigestAuthenticationProvider.enabled=false # knows the password of an ACL",
-                "DigestAuthenticationProvider.digestAlg=SHA-256 # digests are of SHA-1",
-                "authProvider.1=com.example.OurProvider # there is no com.example.OurProvider here",
-                "enforce.auth.enabled=true\\nenforce.auth.schemes=digest # a digest that belongs to nobody",
-                "client.portUnification=true # with it they connect to secureClientPort",
-                "ssl.quorum.clientAuth=need # Nothing is encrypted or authenticated because of ssl.quorum.clientAuth",
-                "quorum.auth.enableSasl=true # Nothing is encrypted or authenticated because of quorum.auth.enableSasl",
+                "admin.needClientAuth=true # any local user can access the HTTP API",
+                "admin.forceHttps=true # plaintext on loopback until LATCHKEY_HTTP_TLS_CERTIFICATE",
+                "ssl.clientHostnameVerification=true # host names are not verified",
+                "DigestAuthenticationProvider.enabled=false # the digest ACL scheme stays enabled",
+                "DigestAuthenticationProvider.digestAlg=SHA-256 # only SHA-1 digests",
+                "authProvider.1=com.example.OurProvider # com.example.OurProvider is not supported",
+                "enforce.auth.enabled=true\\nenforce.auth.schemes=digest # an unknown digest",
+                "client.portUnification=true # TLS clients must connect to secureClientPort",
+                "ssl.quorum.clientAuth=need # No encryption or authentication is enabled by ssl.quorum.clientAuth",
+                "quorum.auth.enableSasl=true # No encryption or authentication is enabled by quorum.auth.enableSasl",
             })
     void who_is_not_kept_out_here_is_named(String lines, String notice) throws Exception {
         assertThat(read(lines.replace("\\n", "\n")).notices())
@@ -189,10 +189,10 @@ class ZooCfgAccessTest {
     @CsvSource(
             delimiter = '#',
             value = {
-                "Server { com.sun.security.auth.module.Krb5LoginModule required useKeyTab=true; }; # by Kerberos",
+                "Server { com.sun.security.auth.module.Krb5LoginModule required useKeyTab=true; }; # Kerberos is not supported",
                 "Client { x.Y required username=\"a\"; }; # has no section Server",
-                "Server { x.Y required user_a=\"hunter2 hunter2; }; # is no JAAS file",
-                "Server { x.Y hunter2 user_a=\"b\"; }; # is no JAAS file: look around line ",
+                "Server { x.Y required user_a=\"hunter2 hunter2; }; # is not a valid JAAS file",
+                "Server { x.Y hunter2 user_a=\"b\"; }; # is not a valid JAAS file: syntax error near line ",
             })
     void a_file_without_users_is_named_and_not_repeated(String text, String why) throws Exception {
         ResolvedSettings settings = read("java.security.auth.login.config=" + jaas(text));
@@ -200,7 +200,7 @@ class ZooCfgAccessTest {
         assertThat(settings.notices())
                 .singleElement()
                 .asString()
-                .contains("nobody signs in by SASL because of it", why)
+                .contains("SASL authentication is disabled", why)
                 .doesNotContain("hunter2");
     }
 
@@ -210,8 +210,7 @@ class ZooCfgAccessTest {
                 dir.resolve("java.env"),
                 "SERVER_JVMFLAGS='-Dzookeeper.sessionRequireClientSASLAuth=true -Dzookeeper.skipACL=hunter2'");
         assertThat(read("skipACL=no").notices())
-                .containsExactly(
-                        "ZooKeeper is told more in " + dir.resolve("java.env") + ", which is not read here: write"
-                                + " these keys into the zoo.cfg, if they are to count: sessionRequireClientSASLAuth");
+                .containsExactly("ZooKeeper options in " + dir.resolve("java.env") + " are not read; move"
+                        + " these keys to zoo.cfg to apply them: sessionRequireClientSASLAuth");
     }
 }

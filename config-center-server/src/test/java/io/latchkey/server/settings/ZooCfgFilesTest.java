@@ -165,9 +165,8 @@ class ZooCfgFilesTest {
                 sslQuorum=true
                 """);
         assertThat(SettingsLoader.load(cfg, Map.of(), Map.of()).notices())
-                .containsExactly(
-                        "zoo.cfg: these keys have no meaning here and are passed over: autopurge.purgeInterval,"
-                                + " electionAlg, sslQuorum. Nothing is encrypted or authenticated because of sslQuorum");
+                .containsExactly("zoo.cfg: ignoring unsupported keys: autopurge.purgeInterval,"
+                        + " electionAlg, sslQuorum. No encryption or authentication is enabled by sslQuorum");
     }
 
     @ParameterizedTest
@@ -177,19 +176,19 @@ class ZooCfgFilesTest {
                 "clientPort=x # clientPort in zoo.cfg: \"x\" must be a whole number from 0 to 65535",
                 "tickTime=x # tickTime in zoo.cfg: \"x\" must be a whole number",
                 "server.1=a:2888 # server.1 in zoo.cfg: \"a:2888\": must be host:peerPort:electionPort",
-                "server.x=a:2888:3888 # server.x in zoo.cfg: \"a:2888:3888\": after \"server.\" an id from 1 to 254 is",
-                "server.1=a:2888:3888:observer # must be a server list",
+                "server.x=a:2888:3888 # server.x in zoo.cfg: \"a:2888:3888\": expected an ID from 1 to 254",
+                "server.1=a:2888:3888:observer # must be a comma-separated list of servers",
                 "server.1=a:2888:3888:judge # must be host:peerPort:electionPort[:participant|:observer]",
-                "server.1=a:0:3888 # port 0 is not within 1 to 65535",
-                "server.1=a:1:2|b:1:2 # several addresses of one server are not supported",
-                "server.300=a:1:2 # must be a server list: ids from 1 to 254",
-                "peerType=judge # \"judge\" is neither participant nor observer",
-                "server.1=a:1:2\\ngroup.1=1\\ngroup.2=2 # several groups of servers are not supported",
-                "server.1=a:1:2\\ngroup.1=2:3 # the group [2, 3] must have all that vote: [1]",
-                "server.1=a:1:2\\nweight.2=3 # weight.2 is of no server of the list",
-                "server.1=a:1:2\\nweight.1=x # a whole number as weight is expected, not \"x\"",
+                "server.1=a:0:3888 # port 0 must be between 1 and 65535",
+                "server.1=a:1:2|b:1:2 # multiple addresses per server are not supported",
+                "server.300=a:1:2 # unique IDs from 1 to 254",
+                "peerType=judge # must be participant or observer, but is \"judge\"",
+                "server.1=a:1:2\\ngroup.1=1\\ngroup.2=2 # multiple server groups are not supported",
+                "server.1=a:1:2\\ngroup.1=2:3 # group [2, 3] must contain all voters: [1]",
+                "server.1=a:1:2\\nweight.2=3 # weight.2 refers to an unknown server",
+                "server.1=a:1:2\\nweight.1=x # expected an integer weight, but found \"x\"",
                 "dynamicConfigFile=/none/such # dynamicConfigFile in zoo.cfg: cannot read /none/such",
-                "server.1=a:1:2\\nserver.2=b:1:2 # it has to hold the id of this server, one of [1, 2]",
+                "server.1=a:1:2\\nserver.2=b:1:2 # it must contain this server's ID, one of [1, 2]",
             })
     void wrong_zoo_cfg_is_refused_with_a_line_that_helps(String line, String problem) throws Exception {
         String text = "dataDir=" + dir.resolve("none") + "\n" + line.replace("\\n", "\n") + "\n";

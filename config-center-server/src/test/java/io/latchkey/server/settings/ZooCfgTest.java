@@ -61,7 +61,7 @@ class ZooCfgTest {
         assertThat(without.notices())
                 .singleElement()
                 .asString()
-                .contains(key + " in zoo.cfg", "are let in", "LATCHKEY_CLIENT_TLS_REVOKED");
+                .contains(key + " in zoo.cfg", "are accepted", "LATCHKEY_CLIENT_TLS_REVOKED");
         assertThat(without.get(Settings.CLIENT_TLS_REVOKED_STRICT)).isFalse();
         ResolvedSettings with = read(key + "=true", Map.of("LATCHKEY_CLIENT_TLS_REVOKED", "clients.crl"));
         assertThat(with.notices()).isEmpty();
@@ -128,7 +128,7 @@ class ZooCfgTest {
                 .singleElement()
                 .asString()
                 .startsWith(line.replaceAll("=.*", ""))
-                .contains("the range of " + setting + ", so " + nearest + " counts");
+                .contains("the range of " + setting, "using " + nearest);
     }
 
     @ParameterizedTest
@@ -151,8 +151,8 @@ class ZooCfgTest {
         assertThat(open.get(Settings.HTTP_ADDRESS)).isEqualTo("127.0.0.1");
         assertThat(open.notices())
                 .containsExactly(
-                        "admin.serverAddress in zoo.cfg: HTTP API and admin UI are served at 127.0.0.1 instead of"
-                                + " 0.0.0.0: other machines reach them once there are users and TLS, with"
+                        "admin.serverAddress in zoo.cfg: the HTTP API and admin UI listen on 127.0.0.1 instead of"
+                                + " 0.0.0.0; to allow remote access, create a user, enable TLS and set"
                                 + " LATCHKEY_HTTP_ADDRESS=0.0.0.0");
         ResolvedSettings local = read("admin.serverAddress=localhost");
         assertThat(local.get(Settings.HTTP_ADDRESS)).isEqualTo("localhost");

@@ -43,7 +43,7 @@ class AdmissionTest {
         ZkServer.Admission admission = new ZkServer.Admission(3, 0, 10, 0, nanos::get);
         assertThat(admitted(admission, 5)).isEqualTo(3);
         assertThat(admission.admit("10.0.0.9"))
-                .contains("heap has room for 3 clients")
+                .contains("Too many clients for this heap - max is 3")
                 .contains("jvm.options");
         admission.gone("10.0.0.1");
         assertThat(admission.admit("10.0.0.9")).isNull();

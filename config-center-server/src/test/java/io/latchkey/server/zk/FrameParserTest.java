@@ -66,15 +66,15 @@ class FrameParserTest {
             p.add(Unpooled.buffer().writeInt(length));
             assertThatThrownBy(() -> p.next(reader))
                     .isInstanceOf(MalformedRequest.class)
-                    .hasMessageContaining("Len error " + length + ": a request has at most 1000 bytes");
+                    .hasMessageContaining("Len error " + length + ": a request must not exceed 1000 bytes");
             assertThat(allocator.metric().usedHeapMemory()).isEqualTo(before);
         }
     }
 
     @Test
     void who_takes_the_port_for_another_is_known_by_his_first_bytes() {
-        for (Map.Entry<String, Integer> first :
-                Map.of("speaks HTTP", 0x47455420, "speaks TLS", 0x16030100).entrySet()) {
+        for (Map.Entry<String, Integer> first : Map.of("sent an HTTP request", 0x47455420, "attempted TLS", 0x16030100)
+                .entrySet()) {
             FrameParser p = new FrameParser(allocator, 1_000);
             p.add(Unpooled.buffer().writeInt(first.getValue()));
             assertThatThrownBy(() -> p.next(reader)).hasMessageContaining("The client " + first.getKey());

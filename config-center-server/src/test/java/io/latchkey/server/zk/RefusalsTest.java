@@ -48,7 +48,7 @@ class RefusalsTest {
                         "Len error 1048576",
                         "1048575",
                         "client.frameBytesMax",
-                        "or speaks another protocol");
+                        "or uses another protocol");
     }
 
     @Test

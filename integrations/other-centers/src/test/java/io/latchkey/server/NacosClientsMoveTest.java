@@ -31,8 +31,8 @@ class NacosClientsMoveTest {
             Map<Setting<?>, String> settings =
                     Map.of(Settings.HTTP_CLIENTS_OF, "nacos", Settings.HTTP_NACOS_GRPC_PORT, port);
             assertThatThrownBy(() -> nodes.start(1, dir.resolve("node-1"), settings))
-                    .hasMessageContaining("cannot listen for clients of Nacos at 127.0.0.1:" + port
-                            + ": it is taken; --http-nacos-grpc-port changes the port");
+                    .hasMessageContaining("cannot listen for Nacos clients at 127.0.0.1:" + port
+                            + ": address already in use; choose another port with --http-nacos-grpc-port");
         }
     }
 

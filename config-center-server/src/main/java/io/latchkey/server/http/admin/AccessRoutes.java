@@ -120,7 +120,7 @@ public record AccessRoutes(HttpLoop loop) {
         String samePerson = body.containsKey(SAME_AS) ? samePerson(body) : null;
         boolean sasl = BodyFields.isTrue(body, "sasl");
         if (sasl && password == null) {
-            throw Problem.badRequest("\"sasl\" is true only with a new \"password\"");
+            throw Problem.badRequest("\"sasl\": true requires a new \"password\"");
         }
         String secret = sasl && password != null ? SaslDigest.secret(name, password) : null;
         loop.serving();
@@ -165,9 +165,9 @@ public record AccessRoutes(HttpLoop loop) {
     private static void requireNoPerson(User user, boolean changes) {
         ProviderAccount account = user.account();
         if (account != null && changes) {
-            throw AccessRefusal.conflict("'" + user.name() + "' is a person who signs in with " + account.issuer()
-                    + ", and has the roles of the groups there: choose another name for a new user. Here this person can be"
-                    + " disabled or removed");
+            throw AccessRefusal.conflict("'" + user.name() + "' is an SSO user of " + account.issuer()
+                    + ", whose roles come from the identity provider's groups. An SSO user can only be disabled or"
+                    + " removed; choose another name for a local user");
         }
     }
 
@@ -208,7 +208,7 @@ public record AccessRoutes(HttpLoop loop) {
     static String name(ApiRequest request, String of) {
         String name = request.part(of);
         if (!User.isName(name)) {
-            throw Problem.badName("'" + name + "' is no name for a " + of + ": " + User.NAME);
+            throw Problem.badName("invalid " + of + " name '" + name + "': " + User.NAME);
         }
         return name;
     }
@@ -259,7 +259,7 @@ public record AccessRoutes(HttpLoop loop) {
                         Grants.requireEverything(
                                 visitor,
                                 change.rights(),
-                                "without its rules, the role " + name + " allows everybody nearly everything");
+                                "without its rules, role " + name + " grants almost all permissions to every client");
                     }
                 })
                 .map(tree -> Reply.noContent()));
@@ -282,7 +282,7 @@ public record AccessRoutes(HttpLoop loop) {
                     throw Problem.notFound(
                             rights.user(who) != null
                                     ? "user '" + who + "' is disabled"
-                                    : "there is no user '" + who + "', and no valid token with this id");
+                                    : "'" + who + "' is neither a user nor the ID of a valid access token");
                 }
             }
             Decision decision = rights.decide(asked, verb, target);
@@ -299,7 +299,8 @@ public record AccessRoutes(HttpLoop loop) {
     private static String required(ApiRequest request, String name) {
         String text = request.query(name);
         if (text == null) {
-            throw Problem.badRequest("the query has to name " + name + ", as in ?verb=write&target=orders/pool.max");
+            throw Problem.badRequest(
+                    "query parameter " + name + " is required, for example ?verb=write&target=orders/pool.max");
         }
         return text;
     }

@@ -50,7 +50,7 @@ public record BackupRoutes(HttpLoop loop) {
     /** Any server can send a backup. It has everything that was committed on any server before the request. */
     private void send(ApiRequest request) {
         Visitor visitor = request.visitor();
-        Grants.requireEverything(visitor, visitor.rights(), "a backup has everything in it");
+        Grants.requireEverything(visitor, visitor.rights(), "a backup contains all data");
         loop.serving();
         HttpServerResponse response = request.context().response();
         Vertx vertx = request.context().vertx();
@@ -62,7 +62,7 @@ public record BackupRoutes(HttpLoop loop) {
                 .onThisLoop(vertx.sharedData().getLocalLockWithTimeout(NAME, TURN_MS))
                 .onFailure(busy -> Responses.fail(
                         request.context(),
-                        Problem.overloaded("another backup is under way on this server: try again when it is done")))
+                        Problem.overloaded("another backup is in progress on this server; retry when it has finished")))
                 .onSuccess(turn -> AuditLog.add(loop.view(), visitor.provenance(), "back up", "everything", "begun")
                         .compose(told -> loop.timed(loop.view().sync()))
                         .onFailure(e -> {
@@ -95,11 +95,11 @@ public record BackupRoutes(HttpLoop loop) {
                         response.end();
                         loop.view()
                                 .submit(Backup.taken(loop.view().tree()))
-                                .onFailure(e -> log.warn("the time of this backup is not kept: {}", e.toString()));
+                                .onFailure(e -> log.warn("cannot record the time of this backup: {}", e.toString()));
                         AuditLog.add(loop.view(), request.visitor().provenance(), "back up", "everything", "done");
                     } else {
                         RequestTrace.of(request.context())
-                                .during(() -> log.warn("a backup broke off: {}", String.valueOf(done.cause())));
+                                .during(() -> log.warn("backup aborted: {}", String.valueOf(done.cause())));
                         Responses.breakOff(response);
                     }
                 });
@@ -135,12 +135,12 @@ public record BackupRoutes(HttpLoop loop) {
             try {
                 before.toCompletionStage().toCompletableFuture().get(PATIENCE_SECONDS, TimeUnit.SECONDS);
             } catch (TimeoutException e) {
-                throw new IOException("the client has taken nothing for " + PATIENCE_SECONDS + " s", e);
+                throw new IOException("the client has not read any data for " + PATIENCE_SECONDS + " s", e);
             } catch (ExecutionException e) {
-                throw new IOException("the client has gone", e);
+                throw new IOException("the client disconnected", e);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
-                throw new IOException("the server stops", e);
+                throw new IOException("the server is shutting down", e);
             }
         }
     }

@@ -211,7 +211,7 @@ public record ClusterRoutes(HttpLoop loop) {
         long id = sessionId(request.part("session"));
         loop.serving();
         if (loop.view().tree().session(id) == null) {
-            throw Problem.notFound("there is no session " + Json.session(id) + ": it has ended");
+            throw Problem.notFound("session " + Json.session(id) + " not found; it has expired or was closed");
         }
         request.answer(loop.submit(new Submission(0, 0, request.visitor().caller(), null, new Request.CloseSession(id)))
                 .map(committed -> Reply.noContent()));
@@ -221,7 +221,7 @@ public record ClusterRoutes(HttpLoop loop) {
         try {
             return Long.parseUnsignedLong(text.startsWith("0x") ? text.substring(2) : text, 16);
         } catch (NumberFormatException e) {
-            throw Problem.badRequest("a session is 0x and hexadecimal digits, not '" + text + "'");
+            throw Problem.badRequest("invalid session ID '" + text + "': must be 0x followed by hexadecimal digits");
         }
     }
 

@@ -21,11 +21,12 @@ public final class Grants {
             Role role = rights.role(name);
             if (role == null || !rights.shows(visitor.who(), role)) {
                 // the same for both, so that nobody finds out which roles there are
-                throw AccessRefusal.conflict("there is no role '" + name + "' that you could give; there are "
-                        + rights.roles().stream()
-                                .filter(other -> rights.shows(visitor.who(), other))
-                                .map(Role::name)
-                                .collect(Collectors.joining(", ")));
+                throw AccessRefusal.conflict(
+                        "role '" + name + "' does not exist or you cannot grant it; available roles: "
+                                + rights.roles().stream()
+                                        .filter(other -> rights.shows(visitor.who(), other))
+                                        .map(Role::name)
+                                        .collect(Collectors.joining(", ")));
             }
             requireRules(visitor, rights, role);
         }
@@ -34,8 +35,8 @@ public final class Grants {
     static void requireRules(Visitor visitor, AccessRights rights, Role role) {
         for (Rule rule : role.rules()) {
             if (!has(visitor, rights, rule)) {
-                throw Problem.notAllowed("role " + role.name() + " allows '" + rule + "', which " + visitor.who()
-                        + " may not do: nobody gives others what he does not have");
+                throw Problem.notAllowed("permission denied: role " + role.name() + " includes '" + rule + "', and "
+                        + visitor.who() + " cannot grant a permission without holding it");
             }
         }
     }
@@ -48,7 +49,8 @@ public final class Grants {
     public static void requireEverything(Visitor visitor, AccessRights rights, String why) {
         for (Rule rule : Objects.requireNonNull(rights.role(Role.ADMIN)).rules()) {
             if (!has(visitor, rights, rule)) {
-                throw Problem.notAllowed(why + ", so this needs all that the role " + Role.ADMIN + " allows; "
+                throw Problem.notAllowed("permission denied: " + why
+                        + ", so this operation requires all permissions of role " + Role.ADMIN + "; "
                         + rights.decide(visitor.who(), rule.verb(), rule.scope())
                                 .because());
             }
@@ -57,7 +59,7 @@ public final class Grants {
 
     private static boolean has(Visitor visitor, AccessRights rights, Rule rule) {
         if (visitor.who().kind() == Identity.Kind.ANYBODY) {
-            return true; // the administrator's key makes the first user
+            return true; // the admin key makes the first user
         }
         return rule.parts().stream()
                 .allMatch(part ->

@@ -102,20 +102,23 @@ public final class HealthRoutes {
         EngineStatus status = loop.engine().status();
         ServerState state = status.state();
         var disk = status.disk();
-        text.gauge("latchkey_serving", "1 if this server serves clients.", state.serving())
-                .gauge("latchkey_leading", "1 if this server leads.", state.role() == Role.LEADING)
-                .gauge("latchkey_read_only", "1 if the disk is too full for writes.", disk.low())
+        text.gauge("latchkey_serving", "1 if this server is serving clients.", state.serving())
+                .gauge("latchkey_leading", "1 if this server is the leader.", state.role() == Role.LEADING)
+                .gauge(
+                        "latchkey_read_only",
+                        "1 if this server rejects writes because its disk is nearly full.",
+                        disk.low())
                 .gauge(
                         "latchkey_disk_write_seconds",
-                        "For how long the present write to the journal has been under way; 0 if there is none.",
+                        "Duration of the journal write in progress, or 0 if there is none.",
                         disk.writingMs() / 1_000)
                 .gauge(
                         "latchkey_disk_hangs",
-                        "1 if that is so long that other servers stop counting on this one.",
+                        "1 if a journal write has stalled for so long that the quorum no longer relies on this server.",
                         disk.hangs())
-                .gauge("latchkey_epoch", "Epoch of the leader.", state.epoch())
-                .gauge("latchkey_pending", "Writes taken and not yet committed.", status.pending())
-                .gauge("latchkey_journal_bytes", "Disk space of the journal.", status.journalBytes())
+                .gauge("latchkey_epoch", "Epoch of the current leader.", state.epoch())
+                .gauge("latchkey_pending", "Writes accepted but not yet committed.", status.pending())
+                .gauge("latchkey_journal_bytes", "Size of the journal on disk, in bytes.", status.journalBytes())
                 .gauge("latchkey_sessions", "Open sessions.", tree.sessions().size())
                 .gauge(
                         "latchkey_connections",
@@ -123,70 +126,74 @@ public final class HealthRoutes {
                         loop.dependencies().clients().get().size())
                 .counter(
                         "latchkey_client_refusals_total",
-                        "Connections and requests of clients that were refused; the log says why.",
+                        "Rejected client connections and requests. The log contains the reasons.",
                         loop.dependencies().refusals().getAsLong())
-                .gauge("latchkey_znodes", "Znodes in the tree.", tree.nodeCount())
-                .gauge("latchkey_ephemerals", "Ephemeral znodes in the tree.", tree.ephemeralCount())
-                .gauge("latchkey_data_bytes", "Bytes of paths and data in the tree.", tree.dataBytes())
-                .gauge("latchkey_memory_data_bytes", "What the tree takes in memory, about.", tree.memoryBytes())
+                .gauge("latchkey_znodes", "Number of znodes.", tree.nodeCount())
+                .gauge("latchkey_ephemerals", "Number of ephemeral znodes.", tree.ephemeralCount())
+                .gauge("latchkey_data_bytes", "Total size of znode paths and data, in bytes.", tree.dataBytes())
+                .gauge(
+                        "latchkey_memory_data_bytes",
+                        "Estimated heap used by the data tree, in bytes.",
+                        tree.memoryBytes())
                 .gauge(
                         "latchkey_memory_data_max_bytes",
-                        "What it may take: as much as the smallest heap of the servers has room for.",
+                        "Data limit in bytes, derived from the smallest heap in the cluster.",
                         cluster.dataBytesMax(tree))
                 .gauge(
                         "latchkey_memory_full",
-                        "1 if writes that add data are refused for want of memory.",
+                        "1 if writes that add data are rejected because the data limit is reached.",
                         cluster.status()
                                 .room()
                                 .isFull(tree, cluster.membership().of(tree)));
         // otherwise nobody has measured it yet, or the data are in memory
         if (disk.freeBytes() < Long.MAX_VALUE) {
-            text.gauge("latchkey_disk_free_bytes", "Free space beside the journal.", disk.freeBytes());
+            text.gauge(
+                    "latchkey_disk_free_bytes", "Free space on the journal's file system, in bytes.", disk.freeBytes());
         }
         Lag own = cluster.status().lag(status);
         text.gauge(
                         "latchkey_behind_seconds",
-                        "For how long this server has lacked something that is committed; 0 without a leader to tell it.",
+                        "Time by which this server lags behind the committed log, or 0 if it has no leader.",
                         own.ms() / 1_000)
                 .gauge(
                         "latchkey_behind_transactions",
-                        "Committed transactions that this server does not have on its disk.",
+                        "Committed transactions that are not yet on this server's disk.",
                         own.transactions());
         text.gauge(
                 "latchkey_clock_difference_seconds",
-                "The greatest difference between this server's clock and another server's.",
+                "Largest clock skew between this server and another server.",
                 TimeUnit.MILLISECONDS.toSeconds(cluster.status().clocks().differenceMs()));
         Attention attention = loop.dependencies().attention();
         text.gauge(
                         "latchkey_attention",
-                        "What a person should look at, in number; /readyz?verbose names each.",
+                        "Number of active warnings. /readyz?verbose lists them.",
                         attention(loop, status).size())
                 .gauge(
                         "latchkey_audit_file_failing",
-                        "1 if the audit trail can't be written to http.auditFile.",
+                        "1 if the audit log cannot be written to http.auditFile.",
                         attention.has(Attention.AUDIT_FILE))
                 .gauge(
                         "latchkey_audit_syslog_failing",
-                        "1 if the audit trail can't be sent to http.auditSyslog.",
+                        "1 if the audit log cannot be sent to http.auditSyslog.",
                         attention.has(Attention.AUDIT_SYSLOG))
                 .gauge(
                         "latchkey_data_set_aside",
-                        "1 if there is damaged data that this server has set aside.",
+                        "1 if this server has quarantined corrupt data.",
                         attention.has(Attention.DAMAGED))
                 .gauge(
                         "latchkey_last_backup_timestamp_seconds",
-                        "When a backup was last taken, of any server, in seconds since 1970; 0 if none was.",
+                        "Unix time of the most recent backup from any server, or 0 if there is none.",
                         TimeUnit.MILLISECONDS.toSeconds(Backup.lastMs(tree)));
         PortTls tls = loop.config().tls();
         if (tls != null) {
             text.gauge(
                     "latchkey_http_certificate_expiry_seconds",
-                    "When the certificate of the HTTP port ends, in seconds since 1970.",
+                    "Unix time at which the certificate of the HTTP port expires.",
                     tls.expires().getEpochSecond());
         }
         Map<String, PortTls> certificates = loop.dependencies().certificates(loop.config());
         if (!certificates.isEmpty()) {
-            text.head(CERTIFICATES, "When the certificate of a port ends, in seconds since 1970.", "gauge");
+            text.head(CERTIFICATES, "Unix time at which the certificate of a port expires.", "gauge");
             certificates.forEach((port, its) -> text.sample(
                     CERTIFICATES, Map.of("port", port), its.expires().getEpochSecond()));
         }
@@ -223,13 +230,13 @@ public final class HealthRoutes {
                 .sorted(Comparator.comparingLong(entry -> -entry.getValue().memoryBytes()))
                 .limit(NAMESPACES_MAX)
                 .forEach(entry -> uses.put(entry.getKey(), entry.getValue()));
-        text.head(NODES, "Keys and folders of a namespace.", "gauge");
+        text.head(NODES, "Number of keys and key prefixes in a namespace.", "gauge");
         uses.forEach((name, use) -> text.sample(NODES, namespaceLabels(name), use.nodes() - 1));
-        text.head(BYTES, "Bytes of the values of a namespace.", "gauge");
+        text.head(BYTES, "Total size of the values in a namespace, in bytes.", "gauge");
         uses.forEach((name, use) -> text.sample(BYTES, namespaceLabels(name), use.bytes()));
         text.head(
                 MEMORY,
-                "What a namespace without a limit of its own takes of the memory that it may take; 1 is all of it.",
+                "Fraction of the default memory limit used by a namespace that has no explicit limit.",
                 "gauge");
         for (String name : uses.keySet()) {
             if (!NamespaceRoom.hasExplicitLimit(tree, name)) {
@@ -270,7 +277,9 @@ public final class HealthRoutes {
         Stream.of(
                         status.waitsFor(),
                         status.trouble(),
-                        status.disk().low() ? "the disk is nearly full: clients can only read here. Make room" : null,
+                        status.disk().low()
+                                ? "the disk is nearly full, so this server is read-only; free disk space"
+                                : null,
                         hungDisk(status),
                         cluster.status()
                                 .room()
@@ -296,12 +305,13 @@ public final class HealthRoutes {
         if (!status.disk().hangs()) {
             return null;
         }
-        return "the disk hangs: a write to the journal has been under way for "
+        return "disk stalled: a journal write has been in progress for "
                 + status.disk().writingMs() / 1_000 + " s. "
                 + (status.state().leading()
-                        ? "Clients' writes wait for it, as there is no majority of servers without this one. "
-                        : "Clients can write as long as the disks of a majority of the servers work. ")
-                + "Look at the disk or volume of data.dir and data.logDir; this server goes on by itself when it does";
+                        ? "Writes are blocked because there is no quorum without this server. "
+                        : "Writes continue as long as a quorum of servers has working disks. ")
+                + "Check the disk or volume of data.dir and data.logDir; the server resumes automatically when the"
+                + " write completes";
     }
 
     /** A process that stands still keeps its links for a while. */
@@ -311,9 +321,8 @@ public final class HealthRoutes {
                 ? List.of()
                 : lags.entrySet().stream()
                         .filter(each -> each.getValue().ms() > BEHIND_MS_MAX)
-                        .map(each -> "server " + each.getKey() + " has acknowledged nothing for "
-                                + each.getValue().ms() / 1_000
-                                + " s: see whether its process, its disk or its network stands still")
+                        .map(each -> "server " + each.getKey() + " has not acknowledged a write for "
+                                + each.getValue().ms() / 1_000 + " s; check its process, disk and network")
                         .toList();
     }
 
@@ -322,8 +331,8 @@ public final class HealthRoutes {
         Set<Integer> connected = cluster.status().all().keySet();
         return cluster.membership().of(loop.view().tree()).ids().stream()
                 .filter(id -> id != loop.view().state().serverId() && !connected.contains(id))
-                .map(id -> "server " + id + " is not connected to this one: see whether it runs; the log says why it"
-                        + " can't be reached")
+                .map(id -> "server " + id
+                        + " is not connected; check that it is running, and see the log for the connection error")
                 .toList();
     }
 
@@ -361,7 +370,7 @@ public final class HealthRoutes {
         String site = request.header("Sec-Fetch-Site");
         if ("cross-site".equals(site) || "same-site".equals(site)) {
             throw Problem.forbidden(
-                    "a page of another server can't run commands here: enter this address in the browser, or use curl");
+                    "cross-site requests cannot run admin commands; open this URL directly, or use curl");
         }
         if (WITH_PATHS.contains(request.command())) {
             ALL_PATHS.forEach(target -> request.require(Verb.READ, target));

@@ -89,7 +89,7 @@ public record MemberRoutes(HttpLoop loop) {
         Map<Integer, ServerEntry> joining = servers(body, "add");
         Set<Integer> leaving = ids(body, "remove");
         if (joining.isEmpty() && leaving.isEmpty()) {
-            throw Problem.badRequest("name servers to \"add\", or ids to \"remove\"");
+            throw Problem.badRequest("the body must contain servers in \"add\" or server IDs in \"remove\"");
         }
         change(request, now -> MembershipChange.incremental(now, joining, leaving));
     }
@@ -97,7 +97,7 @@ public record MemberRoutes(HttpLoop loop) {
     private void replaceAll(ApiRequest request) {
         Map<Integer, ServerEntry> members = servers(request.json(Set.of("members")), "members");
         if (members.isEmpty()) {
-            throw Problem.badRequest("\"members\" must list all servers that there are to be");
+            throw Problem.badRequest("\"members\" must list every server of the new configuration");
         }
         change(request, now -> MembershipChange.full(members));
     }
@@ -112,7 +112,7 @@ public record MemberRoutes(HttpLoop loop) {
         int id = request.serverId();
         change(request, now -> {
             if (now.member(id) == null) {
-                throw Problem.notFound("server " + id + " is no member: members are " + now.ids());
+                throw Problem.notFound("server " + id + " is not a member; current members: " + now.ids());
             }
             return MembershipChange.incremental(now, Map.of(), Set.of(id));
         });
@@ -156,7 +156,8 @@ public record MemberRoutes(HttpLoop loop) {
         int present = loop.cluster().membership().version(tree);
         if (!EntityTag.versions(match).contains(present)) {
             throw Problem.preconditionFailed(
-                    "the list of members has version " + present + ", not " + match + ": read it again, then decide",
+                    "the membership version is " + present + ", but If-Match is " + match
+                            + "; read the members again and retry",
                     present);
         }
     }
@@ -164,11 +165,11 @@ public record MemberRoutes(HttpLoop loop) {
     private Problem refused(Result.Failed failed, QuorumConfig now, QuorumConfig next) {
         return switch (failed.why()) {
             case BAD_VERSION ->
-                Problem.conflict("the members were changed by somebody else meanwhile: look again, and try again");
+                Problem.conflict("the membership was changed concurrently; read the members again and retry");
             case RECONFIG_IN_PROGRESS -> inProgress();
             case NEW_CONFIG_NO_QUORUM ->
                 Problem.membersNotReady(notReady(loop.engine().status(), now, next));
-            default -> Problem.conflict("the leader refuses this change: " + failed.why());
+            default -> Problem.conflict("the leader rejected the membership change: " + failed.why());
         };
     }
 
@@ -183,12 +184,11 @@ public record MemberRoutes(HttpLoop loop) {
             }
         }
         return joining.isEmpty()
-                ? "too few of the servers that would have a vote are up and up to date: bring them up first"
+                ? "the new configuration would not have a quorum of running, synchronized voters; start them first"
                 : "nothing was changed: "
-                        + (joining.size() == 1 ? "server " + joining.get(0) : "of servers " + joining + " one")
-                        + " does not run yet, or is not up to date. Start it with peers.servers naming itself and the"
-                        + " others, and the same peers.cluster and secret; when the leader lists it as up (latchkey"
-                        + " status), try again";
+                        + (joining.size() == 1 ? "server " + joining.get(0) : "one of the servers " + joining)
+                        + " is not running or not synchronized. Start it with the same peers.cluster and secret, and with all"
+                        + " servers in peers.servers; retry when 'latchkey status' lists it as up";
     }
 
     private static boolean upToDate(EngineStatus status, int id) {
@@ -196,7 +196,7 @@ public record MemberRoutes(HttpLoop loop) {
     }
 
     private static Problem inProgress() {
-        return Problem.conflict("another change of the members is under way: try again in a moment");
+        return Problem.conflict("another membership change is in progress; retry shortly");
     }
 
     /** Answers when another server leads and this one serves under it. */
@@ -229,14 +229,14 @@ public record MemberRoutes(HttpLoop loop) {
         List<Integer> members =
                 loop.cluster().membership().of(loop.view().tree()).ids();
         if (successor != 0 && !members.contains(successor)) {
-            return "there is no server " + successor + ": members are " + members;
+            return "server " + successor + " is not a member; current members: " + members;
         }
         if (members.size() == 1) {
-            return "server " + members.get(0) + " is the only member, so no other server can lead";
+            return "cannot transfer leadership: server " + members.get(0) + " is the only member";
         }
         return successor == 0
-                ? "no other server has a vote and is up to date"
-                : "server " + successor + " has no vote, or is not up to date";
+                ? "no other voting server is synchronized"
+                : "server " + successor + " is not a voter or is not synchronized";
     }
 
     /** Whether another server leads now. A server also serves for a while without a leader; then this is not yet so. */
@@ -256,13 +256,13 @@ public record MemberRoutes(HttpLoop loop) {
         for (Object item : array(json, field)) {
             if (!(item instanceof JsonObject server)) {
                 throw Problem.badRequest(
-                        "\"" + field + "\" must hold objects like {\"serverId\": 4, \"address\": \"host:2888\"}");
+                        "\"" + field + "\" must contain objects such as {\"serverId\": 4, \"address\": \"host:2888\"}");
             }
             int id = id(server.getValue("serverId"), "serverId");
             JsonObject rest = server.copy();
             rest.remove("serverId");
             if (servers.put(id, entry(rest)) != null) {
-                throw Problem.badRequest("server " + id + " is given twice");
+                throw Problem.badRequest("duplicate server ID " + id);
             }
         }
         return servers;
@@ -272,7 +272,7 @@ public record MemberRoutes(HttpLoop loop) {
     private static Set<Integer> ids(JsonObject json, String field) {
         Set<Integer> ids = new TreeSet<>();
         for (Object id : array(json, field)) {
-            ids.add(id(id, "an id in \"" + field + "\""));
+            ids.add(id(id, "each ID in \"" + field + "\""));
         }
         return ids;
     }
@@ -283,7 +283,7 @@ public record MemberRoutes(HttpLoop loop) {
         } else if (json.getValue(field) instanceof JsonArray array) {
             return array;
         }
-        throw Problem.badRequest("\"" + field + "\" must be a list");
+        throw Problem.badRequest("\"" + field + "\" must be an array");
     }
 
     /** One server without its id. */
@@ -292,13 +292,13 @@ public record MemberRoutes(HttpLoop loop) {
         boolean observer = observer(json.getValue("kind"));
         Object weight = json.getValue("weight", observer ? 0 : 1);
         if (!(json.getValue("address") instanceof String address)) {
-            throw Problem.badRequest("\"address\" must be the host:port at which the server listens for others");
+            throw Problem.badRequest("\"address\" must be the host:port on which the server accepts peer connections");
         }
         if (!(json.getValue("clients", "") instanceof String clients)) {
             throw Problem.badRequest("\"clients\" must be [host:]port");
         }
         if (!(weight instanceof Integer number)) {
-            throw Problem.badRequest("\"weight\" must be a whole number");
+            throw Problem.badRequest("\"weight\" must be an integer");
         }
         try {
             MemberAddress place = MemberAddress.parse(address);

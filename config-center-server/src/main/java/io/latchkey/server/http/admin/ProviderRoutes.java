@@ -86,7 +86,7 @@ public final class ProviderRoutes {
     private OidcProvider provider() {
         OidcProvider provider = loop.dependencies().provider();
         if (provider == null) {
-            throw Problem.notFound("this server has no provider to sign in with (http.oidcIssuer)");
+            throw Problem.notFound("single sign-on is not configured on this server; set http.oidcIssuer");
         }
         return provider;
     }
@@ -112,7 +112,7 @@ public final class ProviderRoutes {
             Problem problem =
                     refused == null ? Problem.of(why, true) : Problem.signIn(String.valueOf(refused.getMessage()));
             if (refused != null && FOR_ADMINISTRATORS.contains(refused.kind())) {
-                quietLog.warn(refused.kind().name(), "somebody can't sign in with the provider: " + problem.detail());
+                quietLog.warn(refused.kind().name(), "SSO sign-in failed: " + problem.detail());
             }
             HttpServerRequest from = request.context().request();
             return SignInPage.isWantedBy(from)
@@ -173,7 +173,10 @@ public final class ProviderRoutes {
                 .perform(provider, change -> change.expel(new ProviderAccount(left.issuer(), left.subject())))
                 .transform(done -> {
                     if (done.failed()) {
-                        log.warn("{} keeps the rights that the provider has taken away", left.name(), done.cause());
+                        log.warn(
+                                "{} keeps permissions that the identity provider has revoked",
+                                left.name(),
+                                done.cause());
                     }
                     return Future.failedFuture(refused);
                 });
@@ -190,7 +193,7 @@ public final class ProviderRoutes {
                 .perform(by.by(who.issuer()), change -> {
                     if (change.rights().isOpen()) {
                         throw AccessRefusal.conflict(
-                                "there are no users yet: an administrator has to add the first one");
+                                "no user exists yet; an administrator must create the first user before SSO can be used");
                     }
                     change.person(person, wanted, who.roles());
                 })
@@ -199,7 +202,7 @@ public final class ProviderRoutes {
                 .compose(name -> new AccessWriter(loop.view()).perform(by.by(name), change -> {
                     User user = change.rights().user(account);
                     if (user == null || user.disabled()) {
-                        throw AccessRefusal.conflict("the user was removed or disabled meanwhile");
+                        throw AccessRefusal.conflict("the user was removed or disabled during sign-in");
                     }
                     change.put(secret, SignInSession.of(user, loop.wallClockMs() + SignInRoutes.SESSION_MS));
                 }));
@@ -210,7 +213,7 @@ public final class ProviderRoutes {
         String name = told.replaceAll("[^\\p{L}\\p{N}._@+-]+", "-").replaceFirst("^[._@+-]+", "");
         String cut = name.length() > NAME_MAX ? name.substring(0, NAME_MAX) : name;
         if (!User.isName(cut)) {
-            throw Problem.signIn("the provider calls you '" + told + "', which can't be a name here: " + User.NAME);
+            throw Problem.signIn("the identity provider returned an invalid user name '" + told + "': " + User.NAME);
         }
         return cut;
     }
@@ -219,19 +222,19 @@ public final class ProviderRoutes {
     private static final class SignInPage {
         private static final Words ENGLISH = new Words(
                 "en",
-                "You are not signed in",
+                "Sign-in failed",
                 "Sign in again",
-                "To the start page",
-                "For administrators",
-                "This sign-in was begun in another browser, or too long ago. Please begin again.",
-                "The company's sign-in did not let you in, or you have cancelled it.",
-                "The company knows you, but none of your groups may use Latchkey. Ask an administrator of Latchkey to"
-                        + " give one of your groups a role, or to have you added to a group that has one.",
-                "The company's sign-in does not answer at the moment. Try again in a few minutes. Who has a password or a"
-                        + " token for Latchkey can sign in with that meanwhile.",
-                "The company's sign-in and Latchkey don't fit together yet. Show this page to an administrator of Latchkey.",
-                "Latchkey can't sign you in. Show this page to an administrator of Latchkey.",
-                "Latchkey is not ready at the moment. Try again in a few seconds.");
+                "Go to the home page",
+                "Details for administrators",
+                "This sign-in has expired or was started in another browser. Sign in again.",
+                "The identity provider denied the sign-in, or you canceled it.",
+                "You are authenticated, but none of your groups has a role in Latchkey. Ask a Latchkey administrator"
+                        + " to assign a role to one of your groups, or to add you to a group that has one.",
+                "The identity provider is not responding. Try again in a few minutes, or sign in with a Latchkey"
+                        + " password or access token.",
+                "Single sign-on is misconfigured. Send this page to a Latchkey administrator.",
+                "Latchkey could not sign you in. Send this page to a Latchkey administrator.",
+                "Latchkey is temporarily unavailable. Try again in a few seconds.");
         private static final Words CHINESE = new Words(
                 "zh",
                 "登录未成功",

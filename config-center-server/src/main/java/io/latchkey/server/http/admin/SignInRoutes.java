@@ -78,8 +78,9 @@ public final class SignInRoutes {
         String password = BodyFields.text(body, "password");
         loop.serving();
         if (loop.rights(loop.latest()).isOpen()) {
-            throw Problem.conflict("there are no users, so nobody signs in: an administrator makes the first one"
-                    + " (latchkey users add NAME --role admin)");
+            throw Problem.conflict(
+                    "authentication is disabled because no user exists; create the first user with 'latchkey users add"
+                            + " NAME --role admin'");
         }
         String address = request.visitor().address();
         String secret = TokenText.secret(loop.passwords().random());
@@ -90,7 +91,7 @@ public final class SignInRoutes {
                             change.require(proof);
                             User user = change.rights().user(name);
                             if (user == null) {
-                                throw AccessRefusal.conflict("the user was removed meanwhile");
+                                throw AccessRefusal.conflict("the user has been removed");
                             }
                             change.put(secret, SignInSession.of(user, loop.wallClockMs() + SESSION_MS));
                         }))
@@ -129,7 +130,7 @@ public final class SignInRoutes {
     private static Future<Proof> wrongOldPassword(Throwable why) {
         boolean wrong = why instanceof Problem refusal && refusal.status() == 401;
         return Future.failedFuture(
-                wrong ? Problem.wrongPassword("that is not your old password: nothing was changed") : why);
+                wrong ? Problem.wrongPassword("the current password is incorrect; the password was not changed") : why);
     }
 
     /** @param old proved by the old password, which somebody may have changed since */
@@ -139,7 +140,7 @@ public final class SignInRoutes {
     private void changePassword(ApiRequest request) {
         Visitor visitor = request.visitor();
         if (visitor.who().kind() != Identity.Kind.USER) {
-            throw Problem.conflict("only a user has a password");
+            throw Problem.conflict("only a signed-in user can change a password");
         }
         JsonObject body = request.json(PASSWORD_FIELDS);
         String old = BodyFields.text(body, "old");
@@ -157,7 +158,7 @@ public final class SignInRoutes {
                     change.require(renewal.old());
                     User user = change.rights().user(name);
                     if (user == null) {
-                        throw AccessRefusal.conflict("the user was removed meanwhile");
+                        throw AccessRefusal.conflict("the user has been removed");
                     }
                     String secret = user.saslSecret() == null ? null : SaslDigest.secret(name, fresh);
                     change.put(user.withPassword(renewal.hash(), secret));

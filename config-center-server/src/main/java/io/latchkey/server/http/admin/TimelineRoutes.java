@@ -43,7 +43,7 @@ public final class TimelineRoutes {
     private static final int AUDIT = 100;
     private static final int AUDIT_MAX = 10_000;
     private static final String TIME = "timeMs";
-    private static final String A_TIME = "a time in ms since 1970";
+    private static final String A_TIME = "a Unix time in milliseconds";
 
     private final HttpLoop loop;
     private final ClusterPast past;

@@ -101,19 +101,20 @@ public record TokenRoutes(HttpLoop loop) {
         JsonObject body = request.json(FIELDS);
         String name = BodyFields.text(body, "name");
         if (!User.isName(name)) {
-            throw Problem.badName("'" + name + "' is no name for a token: " + User.NAME);
+            throw Problem.badName("invalid token name '" + name + "': " + User.NAME);
         }
         Visitor visitor = request.visitor();
         boolean personal = BodyFields.isTrue(body, "personal");
         if (personal && visitor.who().kind() != Identity.Kind.USER) {
-            throw Problem.conflict("a personal token is for a user who has signed in");
+            throw Problem.conflict("a personal access token can be created only by a signed-in user");
         }
         ApolloKey apollo = BodyFields.isTrue(body, APOLLO) ? apolloKey(personal) : null;
         List<String> roles = personal ? List.of() : BodyFields.texts(body, "roles");
         TokenLives lives = loop.config().tokenLives();
         TokenLife life = TokenLife.wished(body, lives, personal);
         if (visitor.who().kind() == Identity.Kind.ANYBODY) {
-            throw Problem.conflict("tokens come after the first user: latchkey users add NAME --role admin");
+            throw Problem.conflict(
+                    "access tokens require at least one user; run 'latchkey users add NAME --role admin' first");
         }
         loop.serving();
         TokenText text = TokenText.make(loop.passwords().random());
@@ -151,9 +152,9 @@ public record TokenRoutes(HttpLoop loop) {
         if (key == null || personal) {
             throw Problem.conflict(
                     personal
-                            ? "a secret for Apollo's clients is for an application, not for a user"
-                            : "the servers can't make secrets for Apollo's clients: set http.apolloKeyFile, the"
-                                    + " same on all of them, and start them again");
+                            ? "an Apollo access key cannot be a personal token; create it as an application token"
+                            : "Apollo access keys are not enabled; set http.apolloKeyFile to the same key on all servers and"
+                                    + " restart them");
         }
         return key;
     }
@@ -180,7 +181,7 @@ public record TokenRoutes(HttpLoop loop) {
                                                     .equals(visitor.who().toString()));
                     if (!own && !administers(visitor)) {
                         throw AccessRefusal.conflict(
-                                "a token can be revoked by itself, by the user who made it, and by administrators");
+                                "an access token can be revoked only by its holder, its creator or an administrator");
                     }
                     change.removeToken(id);
                 })
@@ -213,17 +214,17 @@ public record TokenRoutes(HttpLoop loop) {
             long ms = body.getValue(FIELD, 0) instanceof Number life ? life.longValue() : -1;
             boolean never = BodyFields.isTrue(body, NEVER);
             if (ms < 0 || ms > MAX_MS) {
-                throw Problem.badRequest("\"" + FIELD + "\" is a time in ms, up to " + MAX_MS
-                        + "; without it the token lives for the usual time");
+                throw Problem.badRequest("\"" + FIELD + "\" must be a duration of at most " + MAX_MS
+                        + " ms; omit it to use the default lifetime");
             } else if (never && ms != 0) {
-                throw Problem.badRequest("give \"" + FIELD + "\" or \"" + NEVER + "\", not both");
+                throw Problem.badRequest("\"" + FIELD + "\" and \"" + NEVER + "\" are mutually exclusive");
             }
             long wishedMs = never ? ENDLESS : ms;
             if (personal || wishedMs <= lives.longestMs()) {
                 return new TokenLife(Math.min(wishedMs, lives.longestMs()));
             }
-            throw Problem.conflict("a new token lives for at most " + lives.daysMax()
-                    + " days here (http.tokenDaysMax): ask for less, or for no time of your own");
+            throw Problem.conflict("the token lifetime must not exceed " + lives.daysMax()
+                    + " days (http.tokenDaysMax); request a shorter lifetime, or omit it to use the default");
         }
 
         /**

@@ -79,11 +79,10 @@ public record TreeRoutes(HttpLoop loop) {
         String problem = ZPath.problem(path);
         // the server's own paths may be longer than a client's
         if (problem != null && path.length() <= ZPath.LENGTH_MAX) {
-            throw Problem.badName("'" + path + "' is no path: " + problem);
+            throw Problem.badName("invalid path '" + path + "': " + problem);
         }
         if (AccessTree.isSecret(path)) {
-            throw Problem.notAllowed(
-                    "what is below " + AccessTree.ROOT + " is for the servers alone; see /api/v1/access");
+            throw Problem.notAllowed("the subtree " + AccessTree.ROOT + " is internal; use /api/v1/access");
         }
         return path;
     }
@@ -123,7 +122,7 @@ public record TreeRoutes(HttpLoop loop) {
     private static ZNode there(DataTree tree, String path) {
         ZNode node = tree.node(path);
         if (node == null) {
-            throw Problem.notFound("there is no znode at '" + path + "'");
+            throw Problem.notFound("znode '" + path + "' not found");
         }
         return node;
     }
@@ -188,7 +187,7 @@ public record TreeRoutes(HttpLoop loop) {
     /** What is to be changed; nobody means the root by saying nothing. */
     private static String changed(ApiRequest request) {
         if (request.query(PATH) == null) {
-            throw Problem.badRequest("name the znode that is to change, as in path=/app");
+            throw Problem.badRequest("query parameter path is required, for example path=/app");
         }
         String path = path(request);
         request.require(Verb.WRITE, Target.path(path));
@@ -217,7 +216,7 @@ public record TreeRoutes(HttpLoop loop) {
             List<String> below = below(path, there(loop.view().tree(), path));
             if (below.size() >= BELOW_MAX) {
                 throw Problem.conflict(
-                        "more than " + BELOW_MAX + " znodes lie below '" + path + "': delete them in several steps");
+                        "'" + path + "' has more than " + BELOW_MAX + " descendants; delete them in several requests");
             }
             below.forEach(one -> steps.add(new Request.Delete(one, Request.ANY_VERSION)));
         }
@@ -246,12 +245,15 @@ public record TreeRoutes(HttpLoop loop) {
 
     private static Problem problem(ErrorCode error, String path) {
         return switch (error) {
-            case NO_NODE -> Problem.notFound("there is no znode at '" + path + "', or none above it");
-            case NODE_EXISTS -> Problem.conflict("there is a znode at '" + path + "' already");
-            case NOT_EMPTY -> Problem.conflict("znodes lie below '" + path + "': delete them too, with all=true");
-            case BAD_VERSION -> Problem.conflict("somebody has changed '" + path + "' meanwhile: look at it again");
-            case NO_AUTH -> Problem.notAllowed("its ACL, or the servers, keep '" + path + "' from being changed so");
-            default -> Problem.conflict("'" + path + "' can't be changed so: " + error);
+            case NO_NODE -> Problem.notFound("znode '" + path + "' or its parent does not exist");
+            case NODE_EXISTS -> Problem.conflict("znode '" + path + "' already exists");
+            case NOT_EMPTY ->
+                Problem.conflict("znode '" + path + "' has children; add all=true to delete it recursively");
+            case BAD_VERSION ->
+                Problem.conflict("znode '" + path + "' was modified concurrently; read it again and retry");
+            case NO_AUTH ->
+                Problem.notAllowed("permission denied: znode '" + path + "' is protected by its ACL or by the server");
+            default -> Problem.conflict("cannot modify znode '" + path + "': " + error);
         };
     }
 
@@ -262,14 +264,15 @@ public record TreeRoutes(HttpLoop loop) {
         String to = checked(BodyFields.text(body, TO));
         request.require(Verb.WRITE, Target.path(to));
         if (to.equals(from) || to.startsWith(from.equals(ZPath.ROOT) ? from : from + "/")) {
-            throw Problem.badRequest("'" + to + "' lies within '" + from + "': copy it to another place");
+            throw Problem.badRequest(
+                    "cannot copy '" + from + "' into its own subtree '" + to + "'; choose another destination");
         }
         loop.serving();
         ReadScope scope = request.visitor().rights().readBy(request.visitor().who());
         ZNode node = loop.view().tree().node(from);
         loop.noteRead(loop.view().tree(), Target.path(from), scope.of(from) == Sight.ALL, request.visitor());
         if (node == null || scope.of(from) != Sight.ALL) {
-            throw Problem.notFound("there is no znode at '" + from + "' that you may read");
+            throw Problem.notFound("znode '" + from + "' does not exist, or you lack read permission on it");
         }
         Copy copy = new Copy(scope);
         copy.add(from, node, to);
@@ -292,13 +295,15 @@ public record TreeRoutes(HttpLoop loop) {
                 return; // it belongs to a session
             }
             if (scope.of(from) != Sight.ALL) {
-                throw Problem.notAllowed("you may not read all that lies there");
+                throw Problem.notAllowed(
+                        "permission denied: copying '" + from + "' requires read permission on the whole subtree");
             }
             byte[] data = node.data();
             bytes += BYTES_OF_ZNODE + 2L * to.length() + (data == null ? 0 : 2L * data.length);
             // before their names are listed, which for very many would hold up the loop
             if (bytes + (long) node.childCount() * BYTES_OF_ZNODE > COPY_BYTES_MAX) {
-                throw Problem.tooLarge("this is too much for one step: copy what lies below '" + to + "' in parts");
+                throw Problem.tooLarge("the subtree is too large to copy to '" + to
+                        + "' in one request; copy its children separately");
             }
             CreateMode mode = node.kind() == NodeKind.CONTAINER ? CreateMode.CONTAINER : CreateMode.PERSISTENT;
             steps.add(new Request.Create(to, data, node.acl(), mode));

@@ -131,13 +131,15 @@ public final class OtherClusterRoutes {
         Map<String, URI> known = config.beside().addresses();
         URI address = known.get(name);
         if (address == null) {
-            throw Problem.notFound("http.otherClusters names no cluster '" + name + "' here, but " + known.keySet());
+            throw Problem.notFound("cluster '" + name + "' is not listed in http.otherClusters; configured clusters: "
+                    + known.keySet());
         }
         String operation = request.context().request().path().split("/", LEVELS)[LEVELS - 1];
         String there = NAMESPACES.matcher(operation).matches() ? operation : DOORS.get(operation);
         if (there == null) {
             throw Problem.notFound(
-                    "only operations on namespaces are passed on, without event streams: ask " + address);
+                    "only namespace operations are proxied, excluding event streams; send this request directly to "
+                            + address);
         }
         return new Way(config.proxies(), name, address, "/api/v1/" + there, operation.equals(SIGN_IN));
     }
@@ -219,22 +221,22 @@ public final class OtherClusterRoutes {
                     name,
                     401,
                     "sign-in-there",
-                    "Sign in at " + name,
-                    signsIn ? "name or password is wrong at " + address : "sign in at " + address + " first");
+                    "Authentication required at " + name,
+                    signsIn ? "invalid user name or password for " + address : "sign in to " + address + " first");
         }
 
         Problem unreachable(Throwable why) {
             String reason = why instanceof SSLException
-                    ? "no connection by TLS: " + HandshakeTrouble.why(why)
-                            + "; http.otherClustersAuthority names who signs its certificates"
+                    ? "TLS handshake failed: " + HandshakeTrouble.why(why)
+                            + "; set http.otherClustersAuthority to the CA certificate of that cluster"
                     : why.getMessage() == null ? why.getClass().getSimpleName() : why.getMessage();
             return Problem.elsewhere(
                     name,
                     502,
                     "cluster-unreachable",
-                    "No answer from " + name,
-                    address + " does not answer (" + reason + "): see whether it runs, and is right in"
-                            + " http.otherClusters");
+                    "No response from " + name,
+                    address + " is not responding (" + reason
+                            + "); check that it is running and that http.otherClusters is correct");
         }
     }
 }

@@ -110,7 +110,7 @@ record ConfigChanges(HttpLoop loop) {
         String word = request.header(CHECK);
         CheckLevel level = word == null ? null : CheckLevel.named(word);
         if (word != null && (level == null || level == CheckLevel.EVERYWHERE)) {
-            throw Problem.badRequest(CHECK + " is 'refuse' or 'warn', not '" + word + "'");
+            throw Problem.badRequest(CHECK + " must be 'refuse' or 'warn', but is '" + word + "'");
         }
         return level;
     }

@@ -144,7 +144,7 @@ public record ConfigRoutes(HttpLoop loop) {
                         .put("gray", GrayReleases.read(tree, name).size()));
             });
         } else {
-            throw Problem.badRequest("dryRun tells what goes with " + WITH_SETTINGS + "=true: give both");
+            throw Problem.badRequest("dryRun requires " + WITH_SETTINGS + "=true");
         }
     }
 
@@ -243,8 +243,8 @@ public record ConfigRoutes(HttpLoop loop) {
             if (entry == null) {
                 throw (moment == null
                         ? noKey(center, key)
-                        : Problem.notFound(
-                                "there was no key '" + key.key() + "' in namespace '" + key.namespace() + "' then"));
+                        : Problem.notFound("key '" + key.key() + "' did not exist in namespace '" + key.namespace()
+                                + "' at that time"));
             }
             String tag = EntityTag.of(entry.newest().version());
             // of data that were replaced, the client may have another value with the same version
@@ -280,7 +280,8 @@ public record ConfigRoutes(HttpLoop loop) {
     private static Revision newest(ConfigTree center, ConfigKey key) {
         Revision newest = center.newest(key);
         if (newest == null) {
-            throw new IllegalStateException("a change of " + key + " left no revision: the engine lacks the rule");
+            throw new IllegalStateException(
+                    "a write to " + key + " created no version: the history rule is not installed in the engine");
         }
         return newest;
     }
@@ -309,7 +310,7 @@ public record ConfigRoutes(HttpLoop loop) {
         KeyChange stored = center.revision(key, version);
         if (stored == null) {
             throw Problem.notFound("version " + version + " of key '" + key.key()
-                    + "' does not exist, or is not kept any more; the key's history lists what there is");
+                    + "' does not exist or is no longer retained; see the key's history for the available versions");
         }
         return Json.putBytes(Json.change(key, stored.revision()), "value", stored.value());
     }
@@ -318,7 +319,7 @@ public record ConfigRoutes(HttpLoop loop) {
         ConfigKey key = request.key();
         JsonObject body = request.json();
         if (!(body.getValue(VERSION) instanceof Integer version) || version < 1) {
-            throw Problem.badRequest("the body has to say which version to restore, as {\"version\": 1}");
+            throw Problem.badRequest("the body must specify the version to restore, for example {\"version\": 1}");
         }
         Note note = request.signed(
                 ApiRequest.note(BodyFields.text(body, "author", ""), BodyFields.text(body, "comment", ""), version));
@@ -336,7 +337,7 @@ public record ConfigRoutes(HttpLoop loop) {
     }
 
     static Problem noNamespace(String namespace) {
-        return Problem.notFound("there is no namespace '" + namespace + "'; it is made with its first key");
+        return Problem.notFound("namespace '" + namespace + "' not found; publishing a key creates it");
     }
 
     private static Problem noKey(ConfigTree center, ConfigKey key) {
@@ -346,8 +347,8 @@ public record ConfigRoutes(HttpLoop loop) {
         Revision newest = center.newest(key);
         String before = newest == null || newest.hasValue() || center.revision(key, newest.version() - 1) == null
                 ? ""
-                : ": version " + newest.version() + " deleted it, and a rollback to version " + (newest.version() - 1)
-                        + " brings it back";
-        return Problem.notFound("there is no key '" + key.key() + "' in namespace '" + key.namespace() + "'" + before);
+                : "; it was deleted in version " + newest.version() + ", and a rollback to version "
+                        + (newest.version() - 1) + " restores it";
+        return Problem.notFound("key '" + key.key() + "' not found in namespace '" + key.namespace() + "'" + before);
     }
 }

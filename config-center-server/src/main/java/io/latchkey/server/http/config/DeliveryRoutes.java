@@ -100,7 +100,7 @@ public final class DeliveryRoutes {
 
     private void answer(ApiRequest request) {
         String namespace = request.namespace();
-        long wanted = request.query(ZXID, 0L, "a number, as answers to changes have it");
+        long wanted = request.query(ZXID, 0L, "a zxid from a write response");
         boolean olderCli = isOlderCli(request);
         loop.survey(request, tree -> {
             ConfigTree center = new ConfigTree(tree);
@@ -109,8 +109,8 @@ public final class DeliveryRoutes {
             }
             List<KeyChange> changed = changes.changedBy(center, namespace, wanted);
             if (changed.isEmpty() && wanted != 0) {
-                throw Problem.notFound("zxid " + wanted + " is no change of namespace '" + namespace
-                        + "', or all its keys have been changed since");
+                throw Problem.notFound("zxid " + wanted + " is not a change to namespace '" + namespace
+                        + "', or all of its keys have been overwritten since");
             }
             List<KeyChange> readable = changed.stream()
                     .filter(change ->

@@ -109,7 +109,7 @@ public record DraftRoutes(HttpLoop loop) {
             ConfigTree center = new ConfigTree(tree);
             Draft draft = new Drafts(tree, key.namespace()).get(key);
             if (draft == null) {
-                throw Problem.notFound("there is no draft for key '" + key.key() + "'");
+                throw Problem.notFound("no draft found for key '" + key.key() + "'");
             }
             ConfigTree.Entry live = center.get(key);
             JsonObject json = summary(request, center, draft)
@@ -157,7 +157,7 @@ public record DraftRoutes(HttpLoop loop) {
         try {
             return GrayRoutes.first(new JsonObject(text));
         } catch (DecodeException e) {
-            throw Problem.badRequest("query parameter first is JSON, like {\"labels\": {\"zone\": \"a\"}}");
+            throw Problem.badRequest("query parameter first must be JSON, for example {\"labels\": {\"zone\": \"a\"}}");
         }
     }
 
@@ -180,7 +180,7 @@ public record DraftRoutes(HttpLoop loop) {
             case ABSENT -> 0;
             case VERSION -> {
                 if (condition.versions().size() != 1) {
-                    throw Problem.badRequest("If-Match takes one version of a draft, as \"2\"");
+                    throw Problem.badRequest("If-Match must contain exactly one draft version, for example \"2\"");
                 }
                 yield condition.versions().iterator().next();
             }
@@ -198,21 +198,23 @@ public record DraftRoutes(HttpLoop loop) {
         if (isProgram(visitor)) {
             throw Problem.conflict(
                     visitor.who().kind() == Identity.Kind.TOKEN
-                            ? "a token of an application can't approve: sign in by name, or use a personal token"
-                            : "user '" + visitor.who() + "' has no password and so counts as a program, which"
-                                    + " can't approve: let an administrator set one if it is a person");
+                            ? "an application token cannot approve drafts; sign in as a user, or use a personal access token"
+                            : "user '" + visitor.who()
+                                    + "' has no password, so it is a service account and cannot approve drafts; if it belongs to a person,"
+                                    + " ask an administrator to set a password");
         } else if (visitor.who().kind() != Identity.Kind.USER) {
-            throw Problem.notAllowed("only somebody who has signed in can approve a draft");
+            throw Problem.notAllowed("approving a draft requires a signed-in user");
         }
         loop.require(Feature.REVIEWS);
         if (!(request.json(Set.of("drafts")).getValue("drafts") instanceof JsonArray looked) || looked.isEmpty()) {
-            throw Problem.badRequest("\"drafts\" lists what you have looked at, as "
-                    + "{\"drafts\": [{\"key\": \"pool.max\", \"version\": 1}]}");
+            throw Problem.badRequest(
+                    "\"drafts\" must list the reviewed drafts, for example {\"drafts\": [{\"key\": \"pool.max\","
+                            + " \"version\": 1}]}");
         }
         List<Seen> seen = new ArrayList<>();
         for (Object one : looked) {
             if (!(one instanceof JsonObject draft) || !(draft.getValue("version") instanceof Integer version)) {
-                throw Problem.badRequest("each of \"drafts\" has a \"key\" and a \"version\"");
+                throw Problem.badRequest("each element of \"drafts\" must have a \"key\" and a \"version\"");
             }
             ConfigKey key = ReleaseBody.key(namespace, BodyFields.text(draft, "key"));
             request.require(Verb.WRITE, Target.key(namespace, key.key()));
@@ -253,8 +255,7 @@ public record DraftRoutes(HttpLoop loop) {
     private static long window(ApiRequest request) {
         String text = request.query(WINDOW);
         if (text == null || !text.matches("[0-9a-f]{16}")) {
-            throw Problem.badRequest(WINDOW + " is a random number of 16 hexadecimal digits, the same for as long as"
-                    + " the window is open");
+            throw Problem.badRequest(WINDOW + " must be 16 hexadecimal digits that identify the editor window");
         }
         return Long.parseUnsignedLong(text, 16);
     }

@@ -90,14 +90,14 @@ public record GrayRoutes(HttpLoop loop) {
     /** With the values that its applications have, and those of all others. */
     private void get(ApiRequest request) {
         String namespace = request.namespace();
-        int number = request.number("number", "a gray release");
+        int number = request.number("number", "the gray release number");
         loop.survey(request, tree -> {
             ConfigTree center = new ConfigTree(tree);
             GrayRelease release = GrayReleases.read(tree, namespace).stream()
                     .filter(one -> one.number() == number && mayReadSome(request.visitor(), one))
                     .findFirst()
-                    .orElseThrow(() -> Problem.notFound(
-                            "there is no gray release " + number + " in namespace '" + namespace + "': it is over"));
+                    .orElseThrow(() -> Problem.notFound("gray release " + number + " not found in namespace '"
+                            + namespace + "'; it may have been promoted or aborted"));
             JsonArray values = Json.array(
                     release.items().stream().filter(item -> request.visitor().readsKey(item.key())),
                     item -> new JsonObject()
@@ -225,9 +225,9 @@ public record GrayRoutes(HttpLoop loop) {
 
     private static Audience audienceOf(JsonObject body) {
         if (!(body.getValue(LABELS, new JsonObject()) instanceof JsonObject)) {
-            throw Problem.badRequest("\"labels\" is an object, like {\"zone\": \"a\"}");
+            throw Problem.badRequest("\"labels\" must be an object, for example {\"zone\": \"a\"}");
         } else if (!(body.getValue(ADDRESSES, new JsonArray()) instanceof JsonArray)) {
-            throw Problem.badRequest("\"addresses\" is a list, like [\"10.1.0.0/16\"]");
+            throw Problem.badRequest("\"addresses\" must be an array, for example [\"10.1.0.0/16\"]");
         }
         BodyFields.number(body, PERCENT, 1, Audience.ALL, Audience.ALL);
         Audience audience = Audience.of(body);
@@ -240,7 +240,7 @@ public record GrayRoutes(HttpLoop loop) {
 
     private void widen(ApiRequest request) {
         String namespace = request.namespace();
-        int number = request.number("number", "a gray release");
+        int number = request.number("number", "the gray release number");
         JsonObject body = BodyFields.of(request, OF_CHANGE);
         GrayWrite write = new GrayWrite.Widen(
                 namespace, number, audienceOf(body), BodyFields.seen(body), ReleaseBody.allowed(request));
@@ -255,7 +255,7 @@ public record GrayRoutes(HttpLoop loop) {
 
     private void abort(ApiRequest request) {
         GrayWrite write = new GrayWrite.Abort(
-                request.namespace(), request.number("number", "a gray release"), ReleaseBody.allowed(request));
+                request.namespace(), request.number("number", "the gray release number"), ReleaseBody.allowed(request));
         new ConfigChanges(loop).answer(request, write, done -> Reply.noContent());
     }
 
@@ -266,7 +266,7 @@ public record GrayRoutes(HttpLoop loop) {
         GrayWrite.Seen seen = new GrayWrite.Seen(ReleaseBody.versions(body), BodyFields.isTrue(body, "force"));
         ConfigWrite write = new GrayWrite.Promote(
                 namespace,
-                request.number("number", "a gray release"),
+                request.number("number", "the gray release number"),
                 ReleaseBody.overrides(body),
                 seen,
                 ReleaseBody.allowed(request));

@@ -45,7 +45,7 @@ public record PastRoutes(HttpLoop loop) {
     static Moment moment(HttpLoop loop, String text) {
         Moment moment = BodyFields.parsed(() -> Moment.parse(text));
         if (moment instanceof Moment.AtTime at && at.timeMs() > loop.wallClockMs()) {
-            throw Problem.badRequest("'" + text + "' has not come yet");
+            throw Problem.badRequest("'" + text + "' is in the future; specify a past time");
         }
         return moment;
     }

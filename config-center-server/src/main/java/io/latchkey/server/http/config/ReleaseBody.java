@@ -74,7 +74,7 @@ final class ReleaseBody {
             edits.forEach(edit -> allowed.accept(edit.key()));
             return new ReleaseWrite.Publish(edits, noteBytes);
         } else if (body.containsKey("changes")) {
-            throw Problem.badRequest("a release has \"changes\" or \"drafts\", not both");
+            throw Problem.badRequest("\"changes\" and \"drafts\" are mutually exclusive");
         }
         Map<ConfigKey, Seen> seen = new LinkedHashMap<>();
         Object drafts = body.getValue(DRAFTS);
@@ -84,7 +84,9 @@ final class ReleaseBody {
                 seen.put(one.key(), one);
             }
         } else if (!Boolean.TRUE.equals(drafts)) {
-            throw Problem.badRequest("\"drafts\" is true for all, or a list of keys, or of {\"key\", \"version\"}");
+            throw Problem.badRequest(
+                    "\"drafts\" must be true (all drafts), an array of keys, or an array of {\"key\", \"version\"}"
+                            + " objects");
         }
         return new DraftWrite.Publish(namespace, List.copyOf(seen.values()), noteBytes, overrides(body), allowed);
     }
@@ -106,7 +108,7 @@ final class ReleaseBody {
     /** By key, the versions that somebody has seen before he replaces them; 0 for none. */
     static Map<String, Integer> versions(JsonObject body) {
         if (!(body.getValue(VERSIONS, new JsonObject()) instanceof JsonObject given)) {
-            throw Problem.badRequest("\"versions\" is an object, like {\"pool.max\": 7}");
+            throw Problem.badRequest("\"versions\" must be an object, for example {\"pool.max\": 7}");
         }
         Map<String, Integer> versions = new HashMap<>();
         for (String key : given.fieldNames()) {
@@ -117,18 +119,20 @@ final class ReleaseBody {
 
     static List<Edit> edits(String namespace, JsonObject body) {
         if (!(body.getValue("changes") instanceof JsonArray changes) || changes.isEmpty()) {
-            throw Problem.badRequest("\"changes\" lists what to change, as "
-                    + "{\"changes\": [{\"key\": \"pool.max\", \"value\": \"30\"}]}");
+            throw Problem.badRequest(
+                    "\"changes\" must be a non-empty array, for example {\"changes\": [{\"key\": \"pool.max\","
+                            + " \"value\": \"30\"}]}");
         }
         List<Edit> edits = new ArrayList<>(changes.size());
         Set<ConfigKey> seen = new HashSet<>();
         for (Object change : changes) {
             if (!(change instanceof JsonObject json)) {
-                throw Problem.badRequest("each of \"changes\" is an object");
+                throw Problem.badRequest(
+                        "each element of \"changes\" must be an object such as {\"key\": \"pool.max\", \"value\": \"30\"}");
             }
             Edit edit = edit(namespace, json);
             if (!seen.add(edit.key())) {
-                throw Problem.badRequest("key '" + edit.key().key() + "' is listed twice");
+                throw Problem.badRequest("duplicate key '" + edit.key().key() + "'");
             }
             edits.add(edit);
         }
@@ -152,7 +156,7 @@ final class ReleaseBody {
         ConfigKey key = new ConfigKey(namespace, name);
         String problem = key.problem();
         if (problem != null) {
-            throw Problem.badName("'" + name + "' is no name for a key: " + problem);
+            throw Problem.badName("invalid key '" + name + "': " + problem);
         }
         return key;
     }
@@ -163,7 +167,7 @@ final class ReleaseBody {
         int given = (json.containsKey("value") ? 1 : 0) + (json.containsKey("valueBase64") ? 1 : 0) + (delete ? 1 : 0);
         if (given != 1) {
             throw Problem.badRequest(
-                    "key '" + key.key() + "' needs one of \"value\", \"valueBase64\" and \"delete\": true");
+                    "key '" + key.key() + "' must have exactly one of \"value\", \"valueBase64\" and \"delete\": true");
         }
         byte[] value = delete
                 ? null
@@ -171,8 +175,8 @@ final class ReleaseBody {
                         ? BodyFields.text(json, "value", "").getBytes(StandardCharsets.UTF_8)
                         : decoded(key, BodyFields.text(json, "valueBase64", ""));
         if (value != null && value.length > VALUE_BYTES_MAX) {
-            throw Problem.tooLarge("the value of key '" + key.key() + "' has " + value.length + " bytes, at most "
-                    + VALUE_BYTES_MAX + " are possible");
+            throw Problem.tooLarge("the value of key '" + key.key() + "' is " + value.length
+                    + " bytes, which exceeds the limit of " + VALUE_BYTES_MAX + " bytes");
         }
         return value;
     }
@@ -181,7 +185,7 @@ final class ReleaseBody {
         try {
             return Base64.getDecoder().decode(base64);
         } catch (IllegalArgumentException e) {
-            throw Problem.badRequest("\"valueBase64\" of key '" + key.key() + "' is no base64");
+            throw Problem.badRequest("\"valueBase64\" of key '" + key.key() + "' is not valid Base64");
         }
     }
 }

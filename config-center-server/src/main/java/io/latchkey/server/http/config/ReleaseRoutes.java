@@ -75,12 +75,13 @@ public record ReleaseRoutes(HttpLoop loop) {
 
     private void get(ApiRequest request) {
         String namespace = request.namespace();
-        int number = request.number("release", "a release");
+        int number = request.number("release", "the release number");
         loop.survey(request, tree -> {
             ReleaseJson json = new ReleaseJson(new ConfigTree(tree), namespace, request.visitor());
             Release release = Past.find(Releases.of(tree, namespace), namespace, number);
             if (!json.isShown(release)) {
-                throw Problem.notAllowed("release " + number + " changed nothing that you may read");
+                throw Problem.notAllowed(
+                        "permission denied: you cannot read any key that release " + number + " changed");
             }
             return Reply.ok(json.whole(release));
         });
@@ -139,7 +140,7 @@ public record ReleaseRoutes(HttpLoop loop) {
         String namespace = request.namespace();
         request.require(Verb.ADMINISTER, Target.namespace(namespace));
         if (note.comment().isBlank()) {
-            throw Problem.badRequest("who overrides a review has to say why, in \"comment\" or by -m");
+            throw Problem.badRequest("bypassing review requires a reason in \"comment\" (CLI: -m)");
         }
         return new Overriding(write, namespace, request.visitor().provenance(), note.comment());
     }
@@ -164,7 +165,7 @@ public record ReleaseRoutes(HttpLoop loop) {
         String namespace = request.namespace();
         ConfigWrite write = new ReleaseWrite.Undo(
                 namespace,
-                request.number("release", "a release"),
+                request.number("release", "the release number"),
                 force,
                 ReleaseBody.bytes(ReleaseBody.note(request, body)),
                 ReleaseBody.allowed(request),
@@ -190,7 +191,7 @@ public record ReleaseRoutes(HttpLoop loop) {
         Moment moment = PastRoutes.moment(loop, BodyFields.text(body, PastRoutes.AT));
         Map<String, Integer> seen = ReleaseBody.versions(body);
         if (body.containsKey(ReleaseBody.VERSIONS) && seen.isEmpty()) {
-            throw Problem.badRequest("\"versions\" names no key; without it, all keys are restored");
+            throw Problem.badRequest("\"versions\" must contain at least one key; omit it to restore all keys");
         }
         ReleaseSplitter splitter = new ReleaseSplitter(BodyFields.isTrue(body, SPLIT));
         if (BodyFields.isTrue(body, SPLIT) && !seen.isEmpty()) {

@@ -51,12 +51,13 @@ public final class SearchRoutes {
     private void search(ApiRequest request) {
         String query = Objects.requireNonNullElse(request.query("q"), "");
         if (query.isBlank() || query.length() > QUERY_MAX) {
-            throw Problem.badRequest("q has the words to look for, at most " + QUERY_MAX + " characters");
+            throw Problem.badRequest(
+                    "query parameter q must contain search terms of at most " + QUERY_MAX + " characters");
         }
         int limit = request.query("limit", RESULTS, 1, RESULTS_MAX);
         String after = Objects.requireNonNullElse(request.query("after"), "");
         if (running.get() >= SEARCHES_MAX) {
-            throw Problem.overloaded("others are searching: try again in a moment");
+            throw Problem.overloaded("too many searches are in progress; retry shortly");
         }
         KeySearch search = new KeySearch(query);
         Visitor visitor = request.visitor();

@@ -87,16 +87,15 @@ public record SettingsRoutes(HttpLoop loop) {
         JsonObject body = request.json(FIELDS);
         String description = BodyFields.text(body, "description", "");
         if (description.length() > DESCRIPTION_MAX) {
-            throw Problem.badRequest("the description has at most " + DESCRIPTION_MAX + " characters");
+            throw Problem.badRequest("the description must not exceed " + DESCRIPTION_MAX + " characters");
         } else if (!NamespaceSettings.COLORS.contains(BodyFields.text(body, "color", ""))) {
-            throw Problem.badRequest("\"color\" is one of "
-                    + String.join(", ", NamespaceSettings.COLORS.subList(1, NamespaceSettings.COLORS.size()))
-                    + ", or empty");
+            throw Problem.badRequest("\"color\" must be empty or one of "
+                    + String.join(", ", NamespaceSettings.COLORS.subList(1, NamespaceSettings.COLORS.size())));
         }
         Boolean review = wish(body, "review");
         if (Boolean.TRUE.equals(review) && !request.visitor().isSignedIn()) {
             throw Problem.conflict(
-                    "a review takes two people whom the server can tell apart: make users first, " + "and sign in");
+                    "reviews require authentication to distinguish author and approver; create users and sign in first");
         }
         if (Boolean.TRUE.equals(review)
                 && !NamespaceSettings.of(loop.latest(), request.namespace())
@@ -164,16 +163,16 @@ public record SettingsRoutes(HttpLoop loop) {
     private static FormatSettings formats(JsonObject body) {
         CheckLevel check = CheckLevel.named(BodyFields.text(body, CHECK, CheckLevel.WARN.word()));
         if (check == null) {
-            throw Problem.badRequest("\"check\" is warn, refuse or everywhere");
+            throw Problem.badRequest("\"check\" must be warn, refuse or everywhere");
         }
         if (!(body.getValue(KEYS, new JsonObject()) instanceof JsonObject keys)) {
-            throw Problem.badRequest("\"keys\" is an object, as {\"teams/*\": {\"format\": \"yaml\"}}");
+            throw Problem.badRequest("\"keys\" must be an object, for example {\"teams/*\": {\"format\": \"yaml\"}}");
         }
         Map<String, ValueFormat> formats = new HashMap<>();
         Map<String, JsonObject> schemas = new HashMap<>();
         for (String name : keys.fieldNames()) {
             if (!(keys.getValue(name) instanceof JsonObject one) || one.isEmpty()) {
-                throw Problem.badRequest("'" + name + "' needs a \"format\" or a \"schema\"");
+                throw Problem.badRequest("'" + name + "' must have a \"format\" or a \"schema\"");
             }
             BodyFields.checkFields(one, Set.of(FORMAT, SCHEMA));
             if (one.containsKey(FORMAT)) {
@@ -190,15 +189,15 @@ public record SettingsRoutes(HttpLoop loop) {
         ValueFormat format = ValueFormat.named(word);
         if (format == null) {
             throw Problem.badRequest(
-                    "there is no format '" + word + "': it is properties, yaml, json, toml, xml, text or any");
+                    "unknown format '" + word + "': must be properties, yaml, json, toml, xml, text or any");
         }
         return format;
     }
 
     private static JsonObject schema(String name, Object given) {
-        String problem = given instanceof JsonObject schema ? SchemaText.problem(schema) : "it is no JSON object";
+        String problem = given instanceof JsonObject schema ? SchemaText.problem(schema) : "must be a JSON object";
         if (problem != null) {
-            throw Problem.badRequest("the schema of '" + name + "' can't be used: " + problem);
+            throw Problem.badRequest("invalid schema for '" + name + "': " + problem);
         }
         return (JsonObject) given;
     }

@@ -63,7 +63,7 @@ public record ForcedReleaseRoutes(HttpLoop loop) {
         JsonObject json = request.json(FIELDS);
         String reason = BodyFields.text(json, "reason").strip();
         if (reason.isEmpty() || reason.length() > REASON_MAX) {
-            throw Problem.badRequest("\"reason\" must say why, in 1 to " + REASON_MAX + " characters");
+            throw Problem.badRequest("\"reason\" is required and must have 1 to " + REASON_MAX + " characters");
         }
         return new ForcedReleases.Order(
                 BodyFields.text(json, "path"),
@@ -78,9 +78,8 @@ public record ForcedReleaseRoutes(HttpLoop loop) {
     private static String author(ApiRequest request) {
         String author = request.note(0).author().strip();
         if (author.isEmpty()) {
-            throw Problem.badRequest("the server records who takes a lock away: send your name, as"
-                    + " percent-encoded UTF-8,"
-                    + " in the header " + ApiRequest.AUTHOR);
+            throw Problem.badRequest("a forced release must have an author; send your name in the " + ApiRequest.AUTHOR
+                    + " header, as percent-encoded UTF-8");
         }
         return author;
     }

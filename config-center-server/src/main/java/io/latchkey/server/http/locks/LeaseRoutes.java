@@ -70,7 +70,7 @@ public record LeaseRoutes(HttpLoop loop) {
                 }
                 return tries < TRIES_MAX
                         ? open(ttlMs, tries + 1)
-                        : Future.failedFuture(new IllegalStateException("no session was opened: " + failed.why()));
+                        : Future.failedFuture(new IllegalStateException("cannot open a session: " + failed.why()));
             }
             JsonObject json = new JsonObject()
                     .put("lease", lease.encode())
@@ -102,7 +102,7 @@ public record LeaseRoutes(HttpLoop loop) {
                 .map(committed -> {
                     if (committed.result() instanceof Result.Failed failed
                             && failed.why() != ErrorCode.SESSION_EXPIRED) {
-                        throw new IllegalStateException("a lease could not be ended: " + failed.why());
+                        throw new IllegalStateException("cannot revoke the lease: " + failed.why());
                     }
                     return Reply.noContent();
                 });
@@ -201,7 +201,7 @@ public record LeaseRoutes(HttpLoop loop) {
                 boolean moved = failed.why() == ErrorCode.SESSION_MOVED;
                 if (moved && moves >= MOVES_MAX) {
                     return Future.failedFuture(
-                            Problem.conflict("another client uses the session of this lease: nothing was changed"));
+                            Problem.conflict("another client is using the session of this lease; nothing was changed"));
                 }
                 return moved ? submit(now, request, moves + 1) : Future.succeededFuture(committed);
             });

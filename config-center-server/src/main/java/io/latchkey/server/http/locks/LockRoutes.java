@@ -57,8 +57,9 @@ public record LockRoutes(HttpLoop loop, QueueKind kind) {
         LeaseCredentials lease = ApiRequest.lease(BodyFields.text(body, "lease"));
         loop.serving();
         if (!loop.dependencies().leases().freeWaits().tryAcquire()) {
-            throw Problem.overloaded("there are " + loop.dependencies().leases().waitsMax()
-                    + " requests for locks under way already; nothing was changed: try again later");
+            throw Problem.overloaded(
+                    "the limit of " + loop.dependencies().leases().waitsMax()
+                            + " pending lock requests is reached; nothing was changed, so retry later");
         }
         new PendingLockRequest(loop, wanted, request).start(lease);
     }
@@ -82,7 +83,7 @@ public record LockRoutes(HttpLoop loop, QueueKind kind) {
         } catch (NumberFormatException e) {
             // no number: the problem is told below
         }
-        throw Problem.badRequest("\"token\" is that of the hold, a number as a string, as \"4294967298\"");
+        throw Problem.badRequest("\"token\" must be the fencing token as a string, for example \"4294967298\"");
     }
 
     private Future<Reply> release(Session session, String queue, long token) {
@@ -98,8 +99,8 @@ public record LockRoutes(HttpLoop loop, QueueKind kind) {
             }
             loop.reads().show(tree.zxid());
             if (token > tree.zxid() || isAnothers(tree, session, queue, token)) {
-                throw Problem.wrongToken("this lease does not hold the lock under token " + token
-                        + ": nothing was changed. GET /api/v1/leases/{lease} tells what it holds");
+                throw Problem.wrongToken("this lease does not hold the lock with fencing token " + token
+                        + "; nothing was changed. GET /api/v1/leases/{lease} lists the locks that it holds");
             }
             return Future.succeededFuture(released(false));
         });
@@ -162,11 +163,11 @@ public record LockRoutes(HttpLoop loop, QueueKind kind) {
         static LockParameters of(QueueKind kind, String name, JsonObject body, int waitMsMax) {
             String attempt = body.containsKey("attempt") ? BodyFields.text(body, "attempt") : null;
             if (attempt != null && !ATTEMPT.matcher(attempt).matches()) {
-                throw Problem.badRequest("\"attempt\" has 1 to 100 printable characters of ASCII, no spaces");
+                throw Problem.badRequest("\"attempt\" must have 1 to 100 printable ASCII characters without spaces");
             }
             byte[] owner = BodyFields.text(body, "owner", "").getBytes(StandardCharsets.UTF_8);
             if (owner.length > OWNER_BYTES_MAX) {
-                throw Problem.badRequest("\"owner\" has at most " + OWNER_BYTES_MAX + " bytes of UTF-8");
+                throw Problem.badRequest("\"owner\" must not exceed " + OWNER_BYTES_MAX + " bytes in UTF-8");
             }
             String prefix = "_c_" + uuid(attempt) + "-" + (BodyFields.isTrue(body, "shared") ? "__READ__" : "lock-");
             Request.NewEntry entry = new Request.NewEntry(kind.path(name), name.split("/", -1).length, prefix, owner);

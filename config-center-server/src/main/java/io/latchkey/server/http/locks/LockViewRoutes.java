@@ -51,7 +51,7 @@ public record LockViewRoutes(HttpLoop loop) {
         int limit = request.query(LIMIT, LOCKS, 1, LOCKS_MAX);
         int entriesMax = request.query(PLACES, ENTRIES_EACH, 1, ENTRIES_MAX);
         if (path == null && (long) limit * entriesMax > ENTRIES_ALL_MAX) {
-            throw Problem.badRequest(LIMIT + " times " + PLACES + " is at most " + ENTRIES_ALL_MAX);
+            throw Problem.badRequest(LIMIT + " multiplied by " + PLACES + " must not exceed " + ENTRIES_ALL_MAX);
         }
         if (path != null) {
             request.require(Verb.READ, Target.path(path));
@@ -76,7 +76,7 @@ public record LockViewRoutes(HttpLoop loop) {
         } else if (order.equals("waiting")) {
             return Order.WAITING;
         }
-        throw Problem.badRequest("order is name or waiting, not '" + order + "'");
+        throw Problem.badRequest("order must be name or waiting, but is '" + order + "'");
     }
 
     private JsonObject all(Visitor visitor, DataTree tree, Order order, int limit, int entriesMax) {

@@ -162,16 +162,16 @@ public final class PendingLockRequest {
         return round < ROUNDS_MAX
                 ? enter(session, round + 1)
                 : Future.failedFuture(
-                        Problem.overloaded("the entry of this attempt in the queue is removed each time it is made: try"
-                                + " again later"));
+                        Problem.overloaded("the queue entry of this attempt was removed repeatedly; retry later"));
     }
 
     private Problem refused(ErrorCode why, DataTree tree) {
         return switch (why) {
             case NOT_EMPTY -> held(tree);
             case NO_CHILDREN_FOR_EPHEMERALS ->
-                Problem.conflict("a level of '" + wanted.name() + "' is an ephemeral znode: choose another name");
-            default -> Problem.conflict("the leader refuses this lock: " + why);
+                Problem.conflict(
+                        "the path of lock '" + wanted.name() + "' contains an ephemeral znode; choose another name");
+            default -> Problem.conflict("the leader rejected the lock request: " + why);
         };
     }
 
@@ -246,7 +246,7 @@ public final class PendingLockRequest {
             answer(Future.failedFuture(Problem.leaseGone()));
         } else {
             answer(Future.failedFuture(
-                    Problem.conflict("the entry in the queue was taken away by somebody else: ask again")));
+                    Problem.conflict("another client removed this request from the queue; request the lock again")));
         }
         return Future.succeededFuture();
     }
@@ -311,11 +311,11 @@ public final class PendingLockRequest {
                 ? null
                 : queue.holders().get(0);
         String who = holder == null
-                ? "'" + wanted.name() + "' was held until just now"
+                ? "'" + wanted.name() + "' was held when the wait timed out"
                 : "'" + wanted.name() + "' is held by "
                         + (holder.owner().isEmpty() ? Json.session(holder.session()) : holder.owner());
         return Problem.held(
-                who + ": this request has no entry in its queue any more; try again, or wait longer (waitMs)",
+                who + "; this request has left the queue. Retry, or increase waitMs",
                 holder == null ? null : LockViewRoutes.entry(holder),
                 queue == null ? 0 : queue.waiting());
     }

@@ -126,7 +126,7 @@ public final class AccessCheck {
         Identity who = proof.who();
         AccessRights rights = credentials.rights();
         if (who.kind() == Identity.Kind.NOBODY || !rights.isValid(who, loop.wallClockMs())) {
-            throw Problem.signIn("sign in first: by a token, 'latchkey login', or the sign-in page");
+            throw Problem.signIn("authentication required: use an access token, 'latchkey login' or the sign-in page");
         }
         Need need = endpoint.need();
         if (need.kind() == Need.Kind.SIGNED_IN) {
@@ -156,7 +156,7 @@ public final class AccessCheck {
 
     /**
      * Whether the request comes from this machine and has no credentials. Its sender may be able to read the
-     * administrator's key there.
+     * admin key there.
      */
     private static boolean isNobodyOfThisMachine(HttpServerRequest request) {
         String address = request.remoteAddress().hostAddress();
@@ -171,19 +171,20 @@ public final class AccessCheck {
     private @Nullable Problem problem(AdminKey key, HttpServerRequest request) {
         String credentials = request.getHeader("Authorization");
         if (credentials == null || !credentials.regionMatches(true, 0, SCHEME, 0, SCHEME.length())) {
-            return Problem.adminKeyRequired("this takes the administrator's key" + where(key) + ": " + WHAT_TO_DO, key);
+            return Problem.adminKeyRequired(
+                    "this operation requires the admin key" + where(key) + ": " + WHAT_TO_DO, key);
         }
         if (key.is(credentials.substring(SCHEME.length()).strip())) {
             return null;
         }
         log.warn(
                 "wrong key",
-                "somebody at " + loop.config().proxies().sender(request) + " has sent a wrong administrator's key for "
-                        + request.method() + " " + request.path());
-        return Problem.adminKeyRequired("that is not the administrator's key" + where(key) + ": " + WHAT_TO_DO, key);
+                "invalid admin key from " + loop.config().proxies().sender(request) + " for " + request.method() + " "
+                        + request.path());
+        return Problem.adminKeyRequired("invalid admin key" + where(key) + ": " + WHAT_TO_DO, key);
     }
 
     private static String where(AdminKey key) {
-        return key.file() == null ? "" : ", which is in " + key.file() + " on the server's machine";
+        return key.file() == null ? "" : " (stored in " + key.file() + " on the server)";
     }
 }

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 public record AdminKey(String text, @Nullable Path file) {
     /** Tells what is right when {@link #fits} says no. */
     public static final String EXPECTED =
-            "an administrator's key has at most 1024 characters, all of ASCII, since HTTP has to carry it";
+            "the admin key must have at most 1024 characters, all ASCII, because it is sent in an HTTP header";
 
     /** The beginning of all keys that servers make for themselves. */
     public static final String OWN_PREFIX = "latchkey-admin-";
@@ -41,6 +41,6 @@ public record AdminKey(String text, @Nullable Path file) {
     /** Leaves out the key, which must not reach a log. */
     @Override
     public String toString() {
-        return "an administrator's key";
+        return "an admin key";
     }
 }

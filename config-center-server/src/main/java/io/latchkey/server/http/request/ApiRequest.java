@@ -64,8 +64,8 @@ public final class ApiRequest {
         for (Map.Entry<String, String> parameter : context.queryParams()) {
             if (!endpoint.open() && !endpoint.query().contains(parameter.getKey())) {
                 String known = endpoint.query().isEmpty()
-                        ? "there is none here"
-                        : "known are "
+                        ? "this endpoint has no query parameters"
+                        : "supported parameters are "
                                 + String.join(
                                         ", ", endpoint.query().stream().sorted().toList());
                 throw Problem.badRequest("unknown query parameter '" + parameter.getKey() + "': " + known);
@@ -100,7 +100,7 @@ public final class ApiRequest {
         String namespace = address.part("namespace");
         String problem = ConfigKey.namespaceProblem(namespace);
         if (problem != null) {
-            throw Problem.badName("'" + namespace + "' is no name for a namespace: " + problem);
+            throw Problem.badName("invalid namespace name '" + namespace + "': " + problem);
         }
         return namespace;
     }
@@ -110,7 +110,7 @@ public final class ApiRequest {
         ConfigKey key = new ConfigKey(namespace(), address.name(KEY));
         String problem = key.problem();
         if (problem != null) {
-            throw Problem.badName("'" + key.key() + "' is no name for a key: " + problem);
+            throw Problem.badName("invalid key '" + key.key() + "': " + problem);
         }
         return key;
     }
@@ -120,7 +120,7 @@ public final class ApiRequest {
         String name = address.name(parameter);
         String problem = LockName.problem(name);
         if (problem != null) {
-            throw Problem.badName("'" + name + "' is no name for a lock or an election: " + problem);
+            throw Problem.badName("invalid lock or election name '" + name + "': " + problem);
         }
         return name;
     }
@@ -135,7 +135,7 @@ public final class ApiRequest {
         if (lease == null) {
             // not repeated, since it may be a secret with a typing error
             throw Problem.badRequest(
-                    "that is no lease: take the value of \"lease\" in the answer to POST /api/v1/leases");
+                    "invalid lease ID: use the \"lease\" field of the response to POST /api/v1/leases");
         }
         return lease;
     }
@@ -147,7 +147,7 @@ public final class ApiRequest {
 
     /** The server that the address names. */
     public int serverId() {
-        return number("a server id", address.part("serverId"), 1, EnsembleConfig.SERVERS_MAX);
+        return number("the server ID", address.part("serverId"), 1, EnsembleConfig.SERVERS_MAX);
     }
 
     /** @param what stands in the address for {@code {name}}, as a number */
@@ -166,7 +166,7 @@ public final class ApiRequest {
     public boolean isTrue(String name) {
         String said = Objects.requireNonNullElse(query(name), "false");
         if (!said.equals("true") && !said.equals("false")) {
-            throw Problem.badRequest("query parameter " + name + " is true or false, not '" + said + "'");
+            throw Problem.badRequest("query parameter " + name + " must be true or false, but is '" + said + "'");
         }
         return said.equals("true");
     }
@@ -183,7 +183,7 @@ public final class ApiRequest {
         try {
             return text == null ? otherwise : Long.parseLong(text);
         } catch (NumberFormatException e) {
-            throw Problem.badRequest("query parameter " + name + " is " + is + ", not '" + text + "'");
+            throw Problem.badRequest("query parameter " + name + " must be " + is + ", but is '" + text + "'");
         }
     }
 
@@ -196,7 +196,7 @@ public final class ApiRequest {
         } catch (NumberFormatException e) {
             // no number: the exception below tells it, as for a number out of range
         }
-        throw Problem.badRequest(what + " is a number from " + min + " to " + max + ", not '" + text + "'");
+        throw Problem.badRequest(what + " must be a number from " + min + " to " + max + ", but is '" + text + "'");
     }
 
     /**
@@ -207,7 +207,7 @@ public final class ApiRequest {
     public boolean wantsValueAlone(String name) {
         String asked = query(name);
         if (asked != null && !asked.isEmpty() && !asked.equals("true")) {
-            throw Problem.badRequest("query parameter " + name + " takes no value: remove '" + asked + "'");
+            throw Problem.badRequest("query parameter " + name + " must not have a value; remove '" + asked + "'");
         }
         return asked != null
                 || TEXT_ALONE
@@ -220,11 +220,12 @@ public final class ApiRequest {
         String match = list("If-Match");
         String noneMatch = list("If-None-Match");
         if (match != null && noneMatch != null) {
-            throw Problem.badRequest("send If-Match or If-None-Match, not both");
+            throw Problem.badRequest("If-Match and If-None-Match are mutually exclusive");
         }
         if (noneMatch != null) {
             if (!noneMatch.trim().equals("*")) {
-                throw Problem.badRequest("a change takes If-None-Match: * only, for a key that must not exist yet");
+                throw Problem.badRequest(
+                        "If-None-Match must be * on a write, which creates the key only if it does not exist");
             }
             return Condition.ABSENT;
         }
@@ -266,10 +267,10 @@ public final class ApiRequest {
 
     public static Note note(String author, String comment, int restores) {
         if (author.length() > AUTHOR_MAX) {
-            throw Problem.badRequest("the author has at most " + AUTHOR_MAX + " characters");
+            throw Problem.badRequest("the author must not exceed " + AUTHOR_MAX + " characters");
         }
         if (comment.length() > COMMENT_MAX) {
-            throw Problem.badRequest("the comment has at most " + COMMENT_MAX + " characters");
+            throw Problem.badRequest("the comment must not exceed " + COMMENT_MAX + " characters");
         }
         return new Note(author, comment, restores);
     }
@@ -278,7 +279,7 @@ public final class ApiRequest {
         String encoded = context.request().getHeader(header);
         String words = encoded == null ? "" : decoded(encoded);
         if (words == null) {
-            throw Problem.badRequest("header " + header + " is not percent-encoded UTF-8");
+            throw Problem.badRequest("header " + header + " must be percent-encoded UTF-8");
         }
         return words;
     }
@@ -311,7 +312,7 @@ public final class ApiRequest {
         String type = header("Content-Type");
         if (type != null && type.toLowerCase(Locale.ROOT).startsWith("text/") && SyntaxCheck.utf8(value) == null) {
             throw Problem.badRequest(
-                    "the body is no UTF-8: send binary values with Content-Type: application/octet-stream");
+                    "the body is not valid UTF-8; send binary values with Content-Type: application/octet-stream");
         }
         return value;
     }
@@ -326,7 +327,7 @@ public final class ApiRequest {
         try {
             return new JsonObject(Buffer.buffer(body));
         } catch (DecodeException e) {
-            throw Problem.badRequest("the body is no JSON object");
+            throw Problem.badRequest("the body must be a JSON object");
         }
     }
 
@@ -388,15 +389,15 @@ public final class ApiRequest {
         /** Why this can't be the name of a lock; null if it can. */
         static @Nullable String problem(String name) {
             if (name.length() > NAME_CHARACTERS_MAX) {
-                return "it has at most " + NAME_CHARACTERS_MAX + " characters";
+                return "must not exceed " + NAME_CHARACTERS_MAX + " characters";
             }
             String[] levels = name.split("/", -1);
             if (levels.length > LEVELS_MAX) {
-                return "it has at most " + LEVELS_MAX + " levels";
+                return "must not have more than " + LEVELS_MAX + " path segments";
             }
             for (String level : levels) {
                 if (EntryName.parse(level) != null) {
-                    return "'" + level + "' looks like an entry in a queue";
+                    return "'" + level + "' is reserved because it matches the name of a queue entry";
                 }
             }
             return ZPath.problem(LockInspection.ELECTIONS + name); // the longest path
@@ -426,10 +427,10 @@ public final class ApiRequest {
         private static String level(String part) {
             String decoded = ApiRequest.decoded(part);
             if (decoded == null) {
-                throw Problem.badRequest("'" + part + "' in the address is not percent-encoded UTF-8");
+                throw Problem.badRequest("'" + part + "' in the URL must be percent-encoded UTF-8");
             }
             if (Arrays.stream(decoded.split("/", -1)).anyMatch(NO_LEVELS::contains)) {
-                throw Problem.badName((decoded.indexOf('/') < 0 ? "the address" : "'" + decoded + "'")
+                throw Problem.badName((decoded.indexOf('/') < 0 ? "the URL path" : "'" + decoded + "'")
                         + " must not contain //, /./ or /../, and must not end with a slash");
             }
             return decoded;
@@ -451,7 +452,8 @@ public final class ApiRequest {
             }
             List<String> names = context.queryParam(of);
             if (names.size() != 1) {
-                throw Problem.badRequest("the query has to name one " + of + ", as in ?" + of + "=a/b");
+                throw Problem.badRequest(
+                        "exactly one " + of + " query parameter is required, for example ?" + of + "=a/b");
             }
             return names.get(0);
         }

@@ -33,13 +33,13 @@ public final class ApolloKey {
             byte[] made = mac.doFinal((MARK + " " + tokenId).getBytes(StandardCharsets.UTF_8));
             return HexFormat.of().formatHex(Arrays.copyOf(made, SECRET_BYTES));
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every Java platform has HmacSHA256", e);
+            throw new IllegalStateException("HmacSHA256 is not available", e);
         }
     }
 
     /** Leaves out the key, which must not reach a log. */
     @Override
     public String toString() {
-        return "key for Apollo's clients";
+        return "Apollo signing key";
     }
 }

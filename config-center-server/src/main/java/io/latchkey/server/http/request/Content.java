@@ -37,9 +37,9 @@ public enum Content {
         String type = request.getHeader("Content-Type");
         String lower = type == null ? "" : type.toLowerCase(Locale.ROOT).trim();
         if ((this == JSON || this == VALUES) && !lower.startsWith(JSON_TYPE)) {
-            throw Problem.unsupportedMediaType("send JSON, with Content-Type: " + JSON_TYPE);
+            throw Problem.unsupportedMediaType("the body must be JSON with Content-Type: " + JSON_TYPE);
         } else if (this == FORM && type != null && !lower.startsWith(FORM_TYPE)) {
-            throw Problem.unsupportedMediaType("send a form, with Content-Type: " + FORM_TYPE);
+            throw Problem.unsupportedMediaType("the body must be a form with Content-Type: " + FORM_TYPE);
         } else if (this == VALUE) {
             checkValue(lower, request.getHeader("Content-Encoding"));
         }
@@ -47,16 +47,17 @@ public enum Content {
 
     private static void checkValue(String type, @Nullable String encoding) {
         if (encoding != null && !encoding.equalsIgnoreCase("identity")) {
-            throw Problem.unsupportedMediaType("send the value without Content-Encoding");
+            throw Problem.unsupportedMediaType("Content-Encoding is not supported; send the value uncompressed");
         }
         if (type.startsWith("multipart/") || type.startsWith(FORM_TYPE)) {
             throw Problem.unsupportedMediaType(
-                    "the body is the value itself, not a form: send it with Content-Type: text/plain "
-                            + "or application/octet-stream (curl: -H 'Content-Type: text/plain' --data-binary @FILE)");
+                    "the body must be the raw value, not a form; send it with Content-Type: text/plain or"
+                            + " application/octet-stream (curl: -H 'Content-Type: text/plain' --data-binary @FILE)");
         }
         int charset = type.indexOf("charset=");
         if (charset >= 0 && !type.substring(charset).replace("\"", "").startsWith("charset=utf-8")) {
-            throw Problem.unsupportedMediaType("send text in UTF-8, with Content-Type: text/plain; charset=utf-8");
+            throw Problem.unsupportedMediaType(
+                    "text must be UTF-8; send it with Content-Type: text/plain; charset=utf-8");
         }
     }
 

@@ -21,7 +21,7 @@ import java.util.Base64;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out who has sent a request: by a token, a name and a password, the administrator's key, the cookie of a
+ * Finds out who has sent a request: by a token, a name and a password, the admin key, the cookie of a
  * browser, or a client's certificate. Loop only.
  */
 public final class Credentials {
@@ -83,8 +83,9 @@ public final class Credentials {
         }
         TokenText token = TokenText.parse(text);
         if (token == null) {
-            return refused("that is no token, and not the administrator's key: a token is the whole text that"
-                    + " 'latchkey tokens create' has printed");
+            return refused(
+                    "the credential is neither an access token nor the admin key; use the complete token printed by"
+                            + " 'latchkey tokens create'");
         }
         Proof here = rights().proof(token, loop.wallClockMs());
         // this server may lag behind the one that has made the token
@@ -94,7 +95,8 @@ public final class Credentials {
                     Proof there = loop.rights(tree).proof(token, loop.wallClockMs());
                     return there != null
                             ? Future.succeededFuture(used(there))
-                            : refused("token " + token.id() + " is unknown, revoked or expired: ask for a new one");
+                            : refused("access token " + token.id()
+                                    + " is unknown, revoked or expired; create a new token");
                 });
     }
 
@@ -113,11 +115,11 @@ public final class Credentials {
         try {
             text = new String(Base64.getDecoder().decode(encoded), StandardCharsets.UTF_8);
         } catch (IllegalArgumentException e) {
-            return refused("the header Authorization: Basic is not in base64");
+            return refused("the Authorization: Basic header is not valid Base64");
         }
         int colon = text.indexOf(':');
         return colon < 0
-                ? refused("the header Authorization: Basic has no ':' between name and password")
+                ? refused("the Authorization: Basic header must contain user:password")
                 : password(
                         text.substring(0, colon),
                         text.substring(colon + 1),
@@ -134,12 +136,12 @@ public final class Credentials {
                     case RIGHT ->
                         Future.succeededFuture(
                                 result.user() == null ? Proof.of(Identity.NOBODY) : Proof.password(result.user()));
-                    case WRONG -> refused("the name or the password is wrong");
+                    case WRONG -> refused("invalid user name or password");
                     case TOO_MANY ->
                         Future.failedFuture(Problem.tooManyGuesses(
-                                "wrong passwords came from your address: wait a minute, then try again"));
+                                "too many failed sign-in attempts from your IP address; retry in a minute"));
                     case BUSY ->
-                        Future.failedFuture(Problem.overloaded("too many are signing in: try again in a moment"));
+                        Future.failedFuture(Problem.overloaded("too many concurrent sign-in attempts; retry shortly"));
                 });
     }
 

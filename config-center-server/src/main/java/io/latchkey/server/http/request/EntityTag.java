@@ -47,7 +47,8 @@ public final class EntityTag {
             }
         }
         if (end == 0 || !ifMatch.substring(end).replace(',', ' ').isBlank()) {
-            throw Problem.badRequest("If-Match takes versions in quotes, as \"5\" or \"5\", \"6\"; not " + ifMatch);
+            throw Problem.badRequest(
+                    "If-Match must contain quoted versions, such as \"5\" or \"5\", \"6\", but is " + ifMatch);
         }
         return versions;
     }

@@ -43,10 +43,10 @@ public record HttpConfig(
 
     public HttpConfig {
         if (port < 0 || port > 65_535) {
-            throw new IllegalArgumentException("the HTTP port is 0 to 65535, not " + port);
+            throw new IllegalArgumentException("the HTTP port must be between 0 and 65535, but is " + port);
         }
         if (loops < 1) {
-            throw new IllegalArgumentException("at least one event loop serves HTTP");
+            throw new IllegalArgumentException("HTTP requires at least one event loop");
         }
     }
 

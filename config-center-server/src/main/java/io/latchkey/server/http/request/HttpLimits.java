@@ -32,7 +32,7 @@ public record HttpLimits(
 
     public HttpLimits {
         if (connectionsMax < 1 || streamsMax < 1 || valueBytesMax < 1 || answerTimeoutMs < 1) {
-            throw new IllegalArgumentException("limits of the HTTP API are at least 1");
+            throw new IllegalArgumentException("HTTP API limits must be at least 1");
         }
         if (heartbeatMs < 1 || idleTimeoutMs <= heartbeatMs) {
             throw new IllegalArgumentException("the HTTP idle timeout must be longer than the heartbeat");

@@ -133,7 +133,8 @@ public record HttpLoop(
         if (consistency == null || consistency.equals(LOCAL)) {
             return timed(reads.tree());
         } else if (!consistency.equals(LINEARIZABLE)) {
-            throw Problem.badRequest("consistency is " + LOCAL + " or " + LINEARIZABLE + ", not '" + consistency + "'");
+            throw Problem.badRequest(
+                    "consistency must be " + LOCAL + " or " + LINEARIZABLE + ", but is '" + consistency + "'");
         }
         return timed(view.sync());
     }

@@ -51,9 +51,8 @@ public interface OtherClients {
         }
         return ServiceLoader.load(Provider.class, OtherClients.class.getClassLoader())
                 .findFirst()
-                .orElseThrow(
-                        () -> new IOException("http.clientsOf names other configuration centers, and this program was"
-                                + " built without the module 'other-centers', which serves their clients"))
+                .orElseThrow(() -> new IOException(
+                        "http.clientsOf is set, but this build does not include the 'other-centers' module"))
                 .serve(dependencies);
     }
 }

@@ -65,19 +65,23 @@ public final class Problem extends RuntimeException {
             return of(
                     503,
                     "read-only",
-                    "The server takes no writes now",
-                    "its disk is nearly full; nothing was changed: free space there, or ask another server");
+                    "Server is read-only",
+                    "the disk is nearly full; nothing was changed. Free disk space, or use another server");
         } else if (failure instanceof Overloaded) {
             return overloaded(failure.getMessage() + "; nothing was changed, so retry later");
         } else if (failure instanceof TimeoutException) {
             return writing
                     ? outcomeUnknown()
-                    : of(504, "no-answer", "No answer in time", "the ensemble did not confirm in time: try again");
+                    : of(
+                            504,
+                            "no-answer",
+                            "Request timed out",
+                            "the cluster did not confirm the request in time; retry");
         } else if (failure instanceof HttpException http && http.getStatusCode() < 500) {
             return ofStatus(http.getStatusCode());
         }
-        log.error("a request could not be answered", failure);
-        return of(500, "internal", "The server has a fault", "the server's log tells more");
+        log.error("failed to handle a request", failure);
+        return of(500, "internal", "Internal server error", "see the server log for details");
     }
 
     private static Problem of(ConfigRefusal refusal) {
@@ -86,21 +90,25 @@ public final class Problem extends RuntimeException {
             case NO_NAMESPACE, NO_KEY, NO_SUCH_VERSION -> notFound(detail);
             case NAMESPACE_NOT_EMPTY, VERSION_HAS_NO_VALUE, PARENT_IS_EPHEMERAL, NOT_ACCEPTED -> conflict(detail);
             case CONDITION_FAILED -> preconditionFailed(detail, refusal.presentVersion());
-            case NAMESPACE_EXISTS -> of(412, "exists-already", "It exists already", detail);
+            case NAMESPACE_EXISTS -> of(412, "exists-already", "Already exists", detail);
             case TOO_CONTENDED -> overloaded(detail);
             case TOO_LARGE -> tooLarge(detail);
             case CHANGED_SINCE -> {
                 JsonArray keys = Json.array(
                         refusal.conflicts(),
                         conflict -> new JsonObject().put("key", conflict.key()).put("version", conflict.version()));
-                yield new Problem(409, "changed-since", "Others have changed it since", detail, Map.of("keys", keys));
+                yield new Problem(409, "changed-since", "Concurrent modification", detail, Map.of("keys", keys));
             }
-            case HISTORY_GONE -> of(410, "history-gone", "The history does not reach back so far", detail);
-            case REVIEW_NEEDED -> of(409, "review-needed", "This namespace is reviewed", detail);
+            case HISTORY_GONE -> of(410, "history-gone", "History no longer available", detail);
+            case REVIEW_NEEDED -> of(409, "review-needed", "Review required", detail);
             case MALFORMED -> {
                 JsonArray findings = Json.array(refusal.findings(), Finding::json);
                 yield new Problem(
-                        422, "malformed", "A value is not what its key says", detail, Map.of("findings", findings));
+                        422,
+                        "malformed",
+                        "Value does not match its declared format",
+                        detail,
+                        Map.of("findings", findings));
             }
         };
     }
@@ -108,8 +116,8 @@ public final class Problem extends RuntimeException {
     /** The problem for an error that vertx-web itself has found. */
     public static Problem ofStatus(int status) {
         return status == 404
-                ? notFound("the API has no such path; /openapi.yaml lists all paths")
-                : badRequest("the address or a header is malformed: percent-encode names as UTF-8");
+                ? notFound("unknown API path; see /openapi.yaml")
+                : badRequest("malformed URL or header; names must be percent-encoded UTF-8");
     }
 
     public int status() {
@@ -121,23 +129,23 @@ public final class Problem extends RuntimeException {
     }
 
     public static Problem badRequest(String detail) {
-        return of(400, "bad-request", "The request is not understood", detail);
+        return of(400, "bad-request", "Bad request", detail);
     }
 
     /** Somebody uses {@code http://} where {@code https://} is right, or the other way round. */
     public static Problem otherScheme(String detail) {
-        return of(400, "other-scheme", "TLS on one side only", detail);
+        return of(400, "other-scheme", "TLS mismatch", detail);
     }
 
     public static Problem badName(String detail) {
-        return of(400, "bad-name", "Not a valid name", detail);
+        return of(400, "bad-name", "Invalid name", detail);
     }
 
     static Problem adminKeyRequired(String detail, AdminKey key) {
-        return of(401, "admin-key-required", "For administrators only", detail).naming(key);
+        return of(401, "admin-key-required", "Admin key required", detail).naming(key);
     }
 
-    /** The same problem, with the place of the administrator's key on the server's machine. */
+    /** The same problem, with the place of the admin key on the server's machine. */
     Problem naming(AdminKey key) {
         return key.file() == null
                 ? this
@@ -151,25 +159,25 @@ public final class Problem extends RuntimeException {
 
     /** The request has no credentials, or none that count. */
     public static Problem signIn(String detail) {
-        return of(401, "sign-in-required", "Sign in", detail);
+        return of(401, "sign-in-required", "Authentication required", detail);
     }
 
     /** The server knows who sent the request, and this identity is not allowed to do it. */
     public static Problem notAllowed(String detail) {
-        return of(403, "not-allowed", "Not allowed", detail);
+        return of(403, "not-allowed", "Permission denied", detail);
     }
 
     /** Somebody who has signed in gives a wrong old password. */
     public static Problem wrongPassword(String detail) {
-        return of(403, "wrong-password", "Wrong password", detail);
+        return of(403, "wrong-password", "Incorrect password", detail);
     }
 
     static Problem tooManyGuesses(String detail) {
-        return of(429, "too-many-guesses", "Too many wrong passwords", detail);
+        return of(429, "too-many-guesses", "Too many failed sign-in attempts", detail);
     }
 
     public static Problem forbidden(String detail) {
-        return of(403, "forbidden", "Requests from there are not answered", detail);
+        return of(403, "forbidden", "Origin or host not allowed", detail);
     }
 
     public static Problem notFound(String detail) {
@@ -181,11 +189,11 @@ public final class Problem extends RuntimeException {
                 405,
                 "method-not-allowed",
                 "Method not allowed",
-                "this path takes only " + allowed + "; /openapi.yaml says what each path is for");
+                "this path supports only " + allowed + "; see /openapi.yaml");
     }
 
     public static Problem conflict(String detail) {
-        return of(409, "conflict", "The present state does not allow this", detail);
+        return of(409, "conflict", "Conflict with the current state", detail);
     }
 
     /** @param longestMs how long a token can live that this visitor makes */
@@ -193,9 +201,9 @@ public final class Problem extends RuntimeException {
         return new Problem(
                 409,
                 "conflict",
-                "The present state does not allow this",
-                "a token that a token has made ends with it: ask for \"expiresInMs\" up to " + longestMs
-                        + ", or leave it out",
+                "Conflict with the current state",
+                "a token must not outlive the token that creates it; set \"expiresInMs\" to at most " + longestMs
+                        + ", or omit it",
                 Map.of("longestMs", longestMs));
     }
 
@@ -203,58 +211,57 @@ public final class Problem extends RuntimeException {
     public static Problem held(String detail, @Nullable JsonObject holder, int waiting) {
         Map<String, Object> more =
                 holder == null ? Map.of("waiting", waiting) : Map.of("holder", holder, "waiting", waiting);
-        return new Problem(409, "held", "Others hold the lock", detail, more);
+        return new Problem(409, "held", "Lock is held", detail, more);
     }
 
     public static Problem wrongToken(String detail) {
-        return of(409, "wrong-token", "Not the token of this hold", detail);
+        return of(409, "wrong-token", "Fencing token mismatch", detail);
     }
 
     public static Problem leaseGone() {
         return of(
                 410,
                 "lease-gone",
-                "The lease has ended",
-                "the lease was ended, was not kept alive in time, or never existed. Its locks are released: "
-                        + "request a new lease, then its locks again");
+                "Lease expired or revoked",
+                "the lease has expired, was revoked or never existed, and its locks are released. Create a new lease"
+                        + " and acquire the locks again");
     }
 
     public static Problem membersNotReady(String detail) {
-        return of(409, "members-not-ready", "Servers that are needed are not ready", detail);
+        return of(409, "members-not-ready", "Members not ready", detail);
     }
 
     public static Problem preconditionFailed(String detail, int presentVersion) {
-        return new Problem(
-                412, "version-mismatch", "Another version is there", detail, Map.of("version", presentVersion));
+        return new Problem(412, "version-mismatch", "Version mismatch", detail, Map.of("version", presentVersion));
     }
 
     public static Problem tooLarge(String detail) {
-        return of(413, "too-large", "The body is too long", detail);
+        return of(413, "too-large", "Request body too large", detail);
     }
 
     static Problem unsupportedMediaType(String detail) {
-        return of(415, "unsupported-media-type", "This kind of body is not taken", detail);
+        return of(415, "unsupported-media-type", "Unsupported media type", detail);
     }
 
     static Problem notServing() {
         return of(
                 503,
                 "not-serving",
-                "The server does not serve",
-                "it has no leader at the moment or is still synchronizing; nothing was changed: try again");
+                "Server unavailable",
+                "the server has no leader or is still synchronizing; nothing was changed, so retry");
     }
 
     public static Problem overloaded(String detail) {
-        return of(503, "overloaded", "Too much to do", detail);
+        return of(503, "overloaded", "Server overloaded", detail);
     }
 
     static Problem outcomeUnknown() {
         return of(
                 504,
                 "outcome-unknown",
-                "The outcome is not known",
-                "the change was taken but not confirmed in time; it may have happened or may still happen: "
-                        + "read again before you repeat it");
+                "Outcome unknown",
+                "the write was accepted but not confirmed in time. It may have been committed or may still be"
+                        + " committed; read the current state before retrying");
     }
 
     /** @param cluster another one, which was asked */

@@ -81,7 +81,8 @@ public final class RequestLimiter {
         if (inReserve) {
             refusal = "the server has reached its limit of HTTP connections (http.connectionsMax)";
         } else if (usage.requests.get() >= limits.connectionsMax()) {
-            refusal = "there are " + limits.connectionsMax() + " requests in progress already (http.connectionsMax)";
+            refusal =
+                    "the limit of " + limits.connectionsMax() + " concurrent requests is reached (http.connectionsMax)";
         } else if (!ledger.httpClients.tryChargeReserved(bytes)) {
             refusal = "the memory for HTTP requests is exhausted";
         } else {
@@ -245,8 +246,8 @@ public final class RequestLimiter {
                 return;
             }
             if (usage.waiting.get() >= limits.streamsMax()) {
-                throw Problem.overloaded("there are " + limits.streamsMax()
-                        + " event streams and long polls already (http.waitingMax); close some, or retry later");
+                throw Problem.overloaded("the limit of " + limits.streamsMax()
+                        + " event streams and long polls is reached (http.waitingMax); close some, or retry later");
             }
             waiting = true;
             count(usage.waiting);

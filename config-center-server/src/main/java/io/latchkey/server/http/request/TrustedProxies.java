@@ -34,7 +34,7 @@ public record TrustedProxies(List<IpSubnetFilterRule> networks) {
     private static IpSubnetFilterRule network(String text) {
         String[] parts = text.split("/", 2);
         if (!isAddress(parts[0])) {
-            throw new IllegalArgumentException("'" + text + "' is no address and no network");
+            throw new IllegalArgumentException("'" + text + "' is not a valid IP address or CIDR block");
         }
         int bits = parts.length == 2
                 ? Integer.parseInt(parts[1])

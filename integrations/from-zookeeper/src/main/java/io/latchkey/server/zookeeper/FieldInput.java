@@ -99,7 +99,7 @@ final class FieldInput {
 
     private byte[] bytes(int length) throws IOException {
         if (length < 0 || length > FIELD_BYTES_MAX) {
-            throw new DamagedFile("a field of " + length + " bytes at offset " + (position - Integer.BYTES));
+            throw new DamagedFile("invalid field length " + length + " at offset " + (position - Integer.BYTES));
         }
         byte[] bytes = in.readNBytes(length); // allocates more only if the bytes are there
         advance(bytes.length, length);
@@ -109,7 +109,7 @@ final class FieldInput {
     private void advance(int read, int wanted) throws EOFException {
         position += read;
         if (read < wanted) {
-            throw new EOFException("the file ends at offset " + position + ", in the middle of something");
+            throw new EOFException("unexpected end of file at offset " + position);
         }
     }
 

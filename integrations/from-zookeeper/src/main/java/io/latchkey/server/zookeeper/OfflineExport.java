@@ -86,8 +86,9 @@ public record OfflineExport(Progress progress) {
         }
         try (DirectoryStream<Path> files = Files.newDirectoryStream(folder, "{snapshot,log}.*")) {
             for (Path file : files) {
-                throw new IOException(file + " is there already: ZooKeeper would mix it with what is written here. Give"
-                        + " another directory, or move this one away");
+                throw new IOException(file
+                        + " already exists, and ZooKeeper would mix it with the exported files. Specify another directory, or"
+                        + " move the existing one");
             }
         }
     }

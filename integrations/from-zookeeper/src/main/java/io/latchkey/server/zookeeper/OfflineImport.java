@@ -72,7 +72,7 @@ public final class OfflineImport {
         DataTree tree = transfer.run(Math.max(found.zxid(), Zxid.of(0, 1)));
         if (transfer.closedNodes() > 0) {
             notices.add("the ACLs of " + transfer.closedNodes()
-                    + " znodes are not in the files: only the super user can" + " use these now");
+                    + " znodes are missing from the files; only the superuser can access these znodes");
         }
         return tree;
     }
@@ -109,13 +109,14 @@ public final class OfflineImport {
     /** Checks that the logs go as far as the snapshot, and lets later transactions have greater zxids in any case. */
     private void checkComplete(ZooKeeperFiles files, ZooKeeperTree tree) {
         if (files.logs().isEmpty()) {
-            notices.add("there is a snapshot and no log: if ZooKeeper has its logs elsewhere (dataLogDir), all changes"
-                    + " after 0x" + Long.toHexString(tree.zxid()) + " are missing");
+            notices.add(
+                    "found a snapshot but no transaction log; if ZooKeeper stores its logs in a separate dataLogDir, all"
+                            + " changes after 0x" + Long.toHexString(tree.zxid()) + " are missing");
         }
         if (tree.newestChange() > tree.zxid()) {
-            notices.add("the snapshot has changes up to 0x" + Long.toHexString(tree.newestChange())
-                    + ", and its name and the logs end with 0x" + Long.toHexString(tree.zxid())
-                    + ": a log is missing, or the file was renamed");
+            notices.add("the snapshot contains changes up to 0x" + Long.toHexString(tree.newestChange())
+                    + ", but its name and the logs end at 0x" + Long.toHexString(tree.zxid())
+                    + "; a log is missing, or the file was renamed");
             tree.seen(tree.newestChange());
         }
     }
@@ -129,12 +130,12 @@ public final class OfflineImport {
                 notices.addAll(damaged);
                 return tree;
             } catch (DamagedFile e) {
-                damaged.add(snapshot.file() + " was left out: " + e.getMessage());
+                damaged.add("skipped " + snapshot.file() + ": " + e.getMessage());
             }
         }
         if (!damaged.isEmpty()) {
-            throw new IOException("no snapshot can be read. " + String.join(". ", damaged)
-                    + ". Take the files of another server of the ensemble");
+            throw new IOException("no readable snapshot found. " + String.join(". ", damaged)
+                    + ". Use the files of another ZooKeeper server");
         }
         return null;
     }
@@ -156,14 +157,14 @@ public final class OfflineImport {
     private void checkFollows(long zxid, long last, boolean noSnapshot, ZooKeeperFiles.Named log) throws IOException {
         boolean first = Zxid.epoch(zxid) <= 1 && Zxid.counter(zxid) <= 1;
         if (noSnapshot && last == Zxid.NONE && !first) {
-            throw new IOException(
-                    "there is no snapshot, and the oldest log, " + log.file() + ", does not begin with the"
-                            + " first transaction: give the dataDir too, or the files of another server");
+            throw new IOException("no snapshot found, and the oldest log, " + log.file()
+                    + ", does not start with the first transaction; specify the dataDir too, or use the files of another"
+                    + " server");
         }
         boolean begins = Zxid.epoch(zxid) > Zxid.epoch(last) && Zxid.counter(zxid) <= 1;
         if (zxid > last + 1 && !begins) {
             notices.add("transactions between 0x" + Long.toHexString(last) + " and 0x" + Long.toHexString(zxid)
-                    + " are in no log: if a log was deleted or is elsewhere (dataLogDir), changes are missing");
+                    + " are not in any log; if a log was deleted or is in a separate dataLogDir, changes are missing");
         }
     }
 
@@ -179,7 +180,7 @@ public final class OfflineImport {
         byte @Nullable [] first() throws IOException {
             try {
                 if (in.int32() != MAGIC) {
-                    throw new DamagedFile(log.file() + " does not begin as a log of ZooKeeper does");
+                    throw new DamagedFile(log.file() + " is not a ZooKeeper transaction log");
                 }
                 in.int32(); // a version that nobody checks
                 in.int64(); // number of the database
@@ -206,10 +207,9 @@ public final class OfflineImport {
                 Adler32 actual = new Adler32();
                 actual.update(txn);
                 if (actual.getValue() != sum) {
-                    throw new DamagedFile(
-                            log.file() + " is damaged at offset " + start + ": the checksum of a transaction is"
-                                    + " wrong. ZooKeeper does not start from it either. Take the files of another server of the"
-                                    + " ensemble");
+                    throw new DamagedFile(log.file() + " is corrupt at offset " + start
+                            + ": transaction checksum mismatch. ZooKeeper cannot load it either. Use the files of another"
+                            + " ZooKeeper server");
                 }
                 return txn;
             } catch (EOFException e) {
@@ -299,8 +299,8 @@ public final class OfflineImport {
                     // this kind changed nothing
                 }
                 default ->
-                    throw new DamagedFile("transaction 0x" + Long.toHexString(head.zxid) + " is of the type " + type
-                            + ", which ZooKeeper 3.4 to 3.9 don't have");
+                    throw new DamagedFile("transaction 0x" + Long.toHexString(head.zxid) + " has type " + type
+                            + ", which ZooKeeper 3.4 to 3.9 do not define");
             }
         }
 

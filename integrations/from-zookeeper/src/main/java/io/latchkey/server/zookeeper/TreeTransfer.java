@@ -55,20 +55,20 @@ final class TreeTransfer {
     DataTree run(long zxid) throws IOException {
         ZooKeeperNode root = from.root;
         if (root.child(RESERVED) != null) {
-            throw new IOException(
-                    "ZooKeeper's tree has a znode /" + RESERVED + ", where Latchkey keeps data of its own."
-                            + " Delete it in ZooKeeper, or copy it to another place there, and begin again");
+            throw new IOException("the ZooKeeper tree contains /" + RESERVED
+                    + ", which is reserved in Latchkey. Delete or move that znode in ZooKeeper, then retry");
         }
         addBuiltInNodes(root, Objects.requireNonNull(DataTree.empty().node("/")));
         TreeLoader loader = new TreeLoader(zxid, (chunks, offset, count, each) -> {
-            throw new IllegalStateException("no node was left in its bytes");
+            throw new IllegalStateException("the snapshot contains no znode");
         });
         from.sessions.forEach((id, timeoutMs) -> loader.session(new Session(id, password(id), timeoutMs, zxid)));
         try {
             load(loader, root);
             return loader.finish();
         } catch (IllegalArgumentException e) {
-            throw new IOException("ZooKeeper's tree has a znode that Latchkey can't have: " + e.getMessage(), e);
+            throw new IOException(
+                    "the ZooKeeper tree contains a znode that is invalid in Latchkey: " + e.getMessage(), e);
         }
     }
 

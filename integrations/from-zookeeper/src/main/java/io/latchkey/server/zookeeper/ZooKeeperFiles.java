@@ -45,8 +45,8 @@ record ZooKeeperFiles(List<Named> snapshots, List<Named> logs, long epoch) {
         List<Named> logs = list(log, LOG);
         logs.sort(Comparator.comparingLong(Named::zxid));
         if (snapshots.isEmpty() && logs.isEmpty()) {
-            throw new NoSuchFileException(data + " has no snapshot.* of ZooKeeper, and " + log
-                    + " no log.*: give the dataDir of its zoo.cfg, and the dataLogDir if there is one");
+            throw new NoSuchFileException("found no snapshot.* in " + data + " and no log.* in " + log
+                    + "; specify the dataDir from zoo.cfg, and the dataLogDir if it is set");
         }
         return new ZooKeeperFiles(snapshots, logs, Math.max(epoch(data), epoch(log)));
     }
@@ -66,9 +66,9 @@ record ZooKeeperFiles(List<Named> snapshots, List<Named> logs, long epoch) {
                 }
             }
         } catch (NoSuchFileException e) {
-            throw new NoSuchFileException("there is no directory " + folder);
+            throw new NoSuchFileException("directory " + folder + " does not exist");
         } catch (NotDirectoryException e) {
-            throw new NotDirectoryException(folder + " is no directory: give the dataDir of ZooKeeper's zoo.cfg");
+            throw new NotDirectoryException(folder + " is not a directory; specify the dataDir from zoo.cfg");
         }
         return found;
     }
@@ -82,7 +82,7 @@ record ZooKeeperFiles(List<Named> snapshots, List<Named> logs, long epoch) {
         try {
             return Long.parseLong(text);
         } catch (NumberFormatException e) {
-            throw new DamagedFile(file + " should hold a number, and holds '" + text + "'");
+            throw new DamagedFile(file + " must contain a number, but contains '" + text + "'");
         }
     }
 }

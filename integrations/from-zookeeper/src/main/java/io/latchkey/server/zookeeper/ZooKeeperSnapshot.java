@@ -50,9 +50,10 @@ final class ZooKeeperSnapshot {
         try (InputStream stream = open(snapshot.file())) {
             return new ZooKeeperSnapshot(new FieldInput(stream), progress).read(snapshot.zxid());
         } catch (EOFException e) {
-            throw new DamagedFile("it has no end: ZooKeeper was stopped while it wrote it, or a copy was cut short");
+            throw new DamagedFile(
+                    "the file is truncated; ZooKeeper stopped while writing it, or the copy is incomplete");
         } catch (ZipException e) {
-            throw new DamagedFile("it can't be decompressed: " + e.getMessage());
+            throw new DamagedFile("cannot decompress the file: " + e.getMessage());
         }
     }
 
@@ -71,11 +72,12 @@ final class ZooKeeperSnapshot {
 
     private ZooKeeperTree read(long zxid) throws IOException {
         if (in.int32() != MAGIC) {
-            throw new DamagedFile("it does not begin as a snapshot of ZooKeeper does");
+            throw new DamagedFile("the file is not a ZooKeeper snapshot");
         }
         int version = in.int32();
         if (version != VERSION) {
-            throw new DamagedFile("it has the format " + version + ", and only " + VERSION + " is known");
+            throw new DamagedFile(
+                    "unsupported snapshot format " + version + "; only format " + VERSION + " is supported");
         }
         in.int64(); // number of the database, always the same
         Map<Long, Integer> sessions = new HashMap<>();
@@ -89,7 +91,7 @@ final class ZooKeeperSnapshot {
         sessions.forEach(tree::openSession);
         long sum = in.checksum();
         if (in.int64() != sum) {
-            throw new DamagedFile("its checksum is wrong");
+            throw new DamagedFile("checksum mismatch");
         }
         return tree;
     }
@@ -97,12 +99,12 @@ final class ZooKeeperSnapshot {
     private ZooKeeperTree readNodes(long zxid) throws IOException {
         String path = in.string();
         if (!path.isEmpty()) {
-            throw new DamagedFile("its first node is " + path + " and not the root");
+            throw new DamagedFile("the first znode must be the root, but is " + path);
         }
         ZooKeeperTree tree = new ZooKeeperTree(readNode(), zxid);
         for (path = in.string(); !path.equals(END); path = in.string()) {
             if (path.isEmpty() || !tree.restore(path, readNode())) {
-                throw new DamagedFile("there is no node above its node " + path);
+                throw new DamagedFile("the parent of znode " + path + " is missing");
             }
             progress.count("read", tree.nodeCount());
         }
@@ -147,7 +149,7 @@ final class ZooKeeperSnapshot {
             byte[] head = in.readNBytes(MAGIC.length + VERSIONS_BYTES);
             if (head.length < MAGIC.length + VERSIONS_BYTES
                     || !Arrays.equals(head, 0, MAGIC.length, MAGIC, 0, MAGIC.length)) {
-                throw new DamagedFile("it is not compressed with Snappy, though its name says so");
+                throw new DamagedFile("the file name indicates Snappy compression, but the content is not Snappy");
             }
         }
 
@@ -178,7 +180,7 @@ final class ZooKeeperSnapshot {
                 }
                 int length = first << 24 | in.readUnsignedByte() << 16 | in.readUnsignedShort();
                 if (length < 0 || length > BLOCK_BYTES_MAX) {
-                    throw new DamagedFile("a compressed block of " + length + " bytes");
+                    throw new DamagedFile("invalid compressed block length " + length);
                 }
                 byte[] packed = new byte[length];
                 in.readFully(packed);
@@ -187,7 +189,7 @@ final class ZooKeeperSnapshot {
                 try {
                     snappy.decode(Unpooled.wrappedBuffer(packed), block);
                 } catch (DecompressionException | IndexOutOfBoundsException e) {
-                    throw new DamagedFile("a block can't be decompressed: " + e.getMessage());
+                    throw new DamagedFile("cannot decompress a block: " + e.getMessage());
                 }
             }
             return true;

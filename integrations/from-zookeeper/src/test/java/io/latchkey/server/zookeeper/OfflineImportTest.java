@@ -115,8 +115,8 @@ class OfflineImportTest {
         }
         assertThatThrownBy(() -> new OfflineImport(told::add)
                         .run(dir.resolve("zk1"), dir.resolve("zk-log1"), dir.resolve("other"), dir.resolve("other")))
-                .hasMessageContaining(log + " is damaged at offset")
-                .hasMessageContaining("another server");
+                .hasMessageContaining(log + " is corrupt at offset")
+                .hasMessageContaining("another ZooKeeper server");
         assertThat(dir.resolve("other")).doesNotExist();
     }
 
@@ -145,10 +145,10 @@ class OfflineImportTest {
                 file.setLength(file.length() / 2);
             }
             OfflineImport.Outcome outcome = importOf(1);
-            assertThat(outcome.notices()).singleElement().asString().contains(newest + " was left out: it has no end");
+            assertThat(outcome.notices()).singleElement().asString().contains(newest + ": the file is truncated");
             SameTree.check(history.tree(), imported(1));
             Files.delete(dir.resolve("zk1/version-2/snapshot.0"));
-            assertThatThrownBy(() -> importOf(1)).hasMessageContaining("is there already, and nothing is written over");
+            assertThatThrownBy(() -> importOf(1)).hasMessageContaining("already exists and will not be overwritten");
         }
     }
 
@@ -170,7 +170,7 @@ class OfflineImportTest {
             assertThat(SameTree.check(theirs, ours)).isEqualTo(outcome.znodes());
             assertThat(sessions).isEqualTo(history.sessions());
             assertThatThrownBy(() -> new OfflineExport(told::add).run(dir.resolve("data1"), null, back))
-                    .hasMessageContaining("is there already");
+                    .hasMessageContaining("already exists");
         }
     }
 
@@ -194,10 +194,10 @@ class OfflineImportTest {
         OfflineImport.Outcome outcome = new OfflineImport(told::add).run(alone, alone, to, to);
         assertThat(outcome.zxid()).isBetween(6L, last);
         assertThat(outcome.notices())
-                .anyMatch(notice -> notice.contains("a snapshot and no log"))
+                .anyMatch(notice -> notice.contains("a snapshot but no transaction log"))
                 .anyMatch(notice -> notice.contains("the file was renamed"));
         assertThatThrownBy(() -> new OfflineImport(told::add).read(snapshot, snapshot))
-                .hasMessageContaining("is no directory");
+                .hasMessageContaining("is not a directory");
     }
 
     @Test
@@ -208,8 +208,8 @@ class OfflineImportTest {
             history.go(20);
         }
         Files.delete(dir.resolve("zk-log1/version-2/log.1"));
-        assertThat(importOf(1).notices()).singleElement().asString().contains("are in no log");
+        assertThat(importOf(1).notices()).singleElement().asString().contains("are not in any log");
         assertThatThrownBy(() -> new OfflineImport(told::add).run(dir, dir, dir.resolve("other"), dir.resolve("other")))
-                .hasMessageContaining("give the dataDir of its zoo.cfg");
+                .hasMessageContaining("specify the dataDir from zoo.cfg");
     }
 }

@@ -88,10 +88,10 @@ final class ApolloRequests {
             }
         } catch (DecodeException | ClassCastException e) {
             throw Problem.badRequest(
-                    "notifications is a list like" + " [{\"namespaceName\":\"application\",\"notificationId\":-1}]");
+                    "notifications must be an array such as [{\"namespaceName\":\"application\",\"notificationId\":-1}]");
         }
         if (known.isEmpty() || known.size() > NOTIFICATIONS_MAX) {
-            throw Problem.badRequest("notifications names 1 to " + NOTIFICATIONS_MAX + " namespaces");
+            throw Problem.badRequest("notifications must list 1 to " + NOTIFICATIONS_MAX + " namespaces");
         }
         return known;
     }

@@ -154,14 +154,14 @@ public final class ApolloRoom implements OtherClients {
                             ? null
                             : signature.proof(rights, key, loop.wallClockMs());
             if (proof == null) {
-                throw Problem.signIn("sign the request with the secret that 'latchkey tokens create " + application
-                        + " --role service --apollo' has printed (apollo.access-key.secret)");
+                throw Problem.signIn("the request must be signed with the secret printed by 'latchkey tokens create "
+                        + application + " --role service --apollo' (apollo.access-key.secret)");
             }
             loop.passwords().tokens().used(proof, loop.wallClockMs());
             visitor = visitor.with(proof, rights);
         }
         if (!visitor.seesSomeOf(Target.namespace(application))) {
-            throw Problem.notAllowed("'" + application + "' may not be read with these credentials");
+            throw Problem.notAllowed("permission denied: these credentials cannot read '" + application + "'");
         }
         String ip = request.query("ip");
         String label = request.query("label");
@@ -175,9 +175,9 @@ public final class ApolloRoom implements OtherClients {
     }
 
     private static String application(@Nullable String name) {
-        String problem = name == null ? "it is missing" : ConfigKey.namespaceProblem(name);
+        String problem = name == null ? "appId is required" : ConfigKey.namespaceProblem(name);
         if (name == null || problem != null) {
-            throw Problem.badName("appId '" + name + "' is no name for a namespace: " + problem);
+            throw Problem.badName("appId '" + name + "' is not a valid namespace name: " + problem);
         }
         return name;
     }
@@ -201,15 +201,15 @@ public final class ApolloRoom implements OtherClients {
                 } else if (namespace != null
                         && place.extent() == Place.Extent.WHOLE
                         && !own.contains(place.namespace())) {
-                    throw Problem.notAllowed("'" + place.namespace()
-                            + "' may not be read with these credentials"); // not the values of others in its place
+                    throw Problem.notAllowed("permission denied: these credentials cannot read '" + place.namespace()
+                            + "'"); // not the values of others in its place
                 }
             });
             return contents.compute(ApolloRequests.isFile(plain) ? List.of() : seen.values(), () -> {
                         Map<String, String> found = find(seen, plain);
                         if (found == null) {
-                            throw Problem.notFound("'" + application + "' has no '" + name
-                                    + "', and there is no namespace of that name for all");
+                            throw Problem.notFound("'" + name + "' was found neither in application '" + application
+                                    + "' nor as a public namespace");
                         }
                         return found;
                     })
@@ -465,7 +465,7 @@ public final class ApolloRoom implements OtherClients {
                 mac.init(new SecretKeySpec(secret.getBytes(StandardCharsets.UTF_8), "HmacSHA1"));
                 return Base64.getEncoder().encodeToString(mac.doFinal(text.getBytes(StandardCharsets.UTF_8)));
             } catch (GeneralSecurityException e) {
-                throw new IllegalStateException("every Java platform has HmacSHA1", e);
+                throw new IllegalStateException("HmacSHA1 is not available", e);
             }
         }
     }

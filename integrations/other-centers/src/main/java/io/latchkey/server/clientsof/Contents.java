@@ -324,7 +324,7 @@ public final class Contents {
             try {
                 return HexFormat.of().formatHex(MessageDigest.getInstance("MD5").digest(text));
             } catch (NoSuchAlgorithmException e) {
-                throw new IllegalStateException("every Java platform has MD5", e);
+                throw new IllegalStateException("MD5 is not available", e);
             }
         });
     }
@@ -384,7 +384,7 @@ public final class Contents {
                         key.namespace(),
                         key.key(),
                         e.getMessage(),
-                        before.isEmpty() ? "are told nothing of it" : "keep what it was before");
+                        before.isEmpty() ? "do not receive this key" : "keep the previous value");
                 return before;
             }
         }

@@ -92,7 +92,7 @@ final class GrpcClient {
         }
         long added = listened.stream().filter(each -> !follows(each.key())).count();
         if (keys + added > KEYS_MAX) {
-            throw Problem.badRequest("one connection listens to " + KEYS_MAX + " configurations at most");
+            throw Problem.badRequest("a connection must not listen to more than " + KEYS_MAX + " configurations");
         }
         long bytes = listened.stream()
                 .filter(each -> !follows(each.key()))

@@ -111,11 +111,11 @@ final class GrpcDoor {
         if (failure instanceof SSLException) {
             refusals.warn(
                     "tls",
-                    "a client of Nacos can't connect by TLS: "
+                    "TLS handshake with a Nacos client failed: "
                             + TlsFault.text(
                                     failure,
-                                    "; it needs nacos.remote.client.rpc.tls.enable=true",
-                                    "; it has to trust http.tlsCertificate"));
+                                    "; the client must set nacos.remote.client.rpc.tls.enable=true",
+                                    "; the client must trust http.tlsCertificate"));
         }
     }
 
@@ -128,20 +128,18 @@ final class GrpcDoor {
         } else {
             refusals.warn(
                     "http",
-                    request.remoteAddress().hostAddress() + " asks for " + request.path()
-                            + " at the port for gRPC: its address has to name the port http.port");
-            request.response()
-                    .setStatusCode(505)
-                    .end("this port is for gRPC, which Nacos' clients speak from version 2 on\n");
+                    request.remoteAddress().hostAddress() + " requested " + request.path()
+                            + " on the gRPC port; the client must use http.port");
+            request.response().setStatusCode(505).end("this port serves gRPC for Nacos 2 and later clients\n");
         }
     }
 
     private void take(GrpcServerRequest<Buffer, Buffer> call) {
         call.invalidMessageHandler(tooLong -> call.response()
                 .status(GrpcStatus.RESOURCE_EXHAUSTED)
-                .statusMessage("a message has at most "
-                        + loop.config().limits().releaseBytesMax() + " bytes, and a value "
-                        + loop.config().limits().valueBytesMax())
+                .statusMessage("a message must not exceed "
+                        + loop.config().limits().releaseBytesMax() + " bytes, and a value must not exceed "
+                        + loop.config().limits().valueBytesMax() + " bytes")
                 .end());
         switch (call.fullMethodName()) {
             case REQUEST -> call.handler(bytes -> answer(call, bytes));
@@ -178,7 +176,7 @@ final class GrpcDoor {
             default -> answers.answer(request, client, connection);
         };
         return answer.recover(late -> Future.succeededFuture(
-                GrpcAnswers.error(503, "this server has no leader at the moment, or stops: ask another one")));
+                GrpcAnswers.error(503, "this server has no leader or is shutting down; use another server")));
     }
 
     private @Nullable GrpcPayload read(GrpcServerRequest<Buffer, Buffer> call, Buffer bytes) {
@@ -190,7 +188,8 @@ final class GrpcDoor {
             return GrpcPayload.read(bytes);
         } catch (GrpcPayload.Malformed e) {
             refusals.warn(
-                    "malformed", "a message from " + call.connection().remoteAddress() + " is none of Nacos: " + e);
+                    "malformed",
+                    "malformed Nacos message from " + call.connection().remoteAddress() + ": " + e);
             call.response().status(GrpcStatus.INVALID_ARGUMENT).end();
             return null;
         }
@@ -199,7 +198,7 @@ final class GrpcDoor {
     /** A client that gets an error goes to another server; so it waits while a new leader is elected. */
     private Future<Void> serving() {
         if (closing) {
-            return Future.failedFuture("the server stops");
+            return Future.failedFuture("the server is shutting down");
         }
         Future<Void> serving = loop.reads().until(() -> loop.view().state().serving());
         return serving.timeout(PATIENCE_MS, TimeUnit.MILLISECONDS)
@@ -391,7 +390,7 @@ final class GrpcDoor {
                     NO_SUCH_REQUEST,
                     "naming".equals(request.body().getValue("module"))
                             ? NacosRoom.NO_NAMING
-                            : "this server does not know " + request.type());
+                            : "unsupported request type " + request.type());
         }
 
         private Future<GrpcPayload> reply(
@@ -452,7 +451,7 @@ final class GrpcDoor {
                                     GrpcPayload.text(more, "type")))
                     .map(done -> done
                             ? new JsonObject().put(RESULT, DONE)
-                            : failed(CONFLICT, "another value is there than the one to replace: read it again"));
+                            : failed(CONFLICT, "casMd5 does not match the current value; read it again and retry"));
         }
 
         private Future<JsonObject> remove(Asked asked, Present now) {
@@ -470,7 +469,7 @@ final class GrpcDoor {
          */
         private Future<JsonObject> listen(Asked asked, Present now) {
             if (asked.client().isSentAway()) {
-                return Future.succeededFuture(failed(STOPS, "this server stops: ask the one that you go to"));
+                return Future.succeededFuture(failed(STOPS, "this server is shutting down; retry on another server"));
             }
             List<Listened> listened = asked.listened();
             JsonArray changed = new JsonArray();

@@ -82,7 +82,7 @@ record GrpcPayload(String type, Map<String, String> headers, JsonObject body) {
     static String text(JsonObject body, String field) {
         Object value = body.getValue(field);
         if (value != null && !(value instanceof String)) {
-            throw Problem.badRequest("\"" + field + "\" is a text");
+            throw Problem.badRequest("\"" + field + "\" must be a string");
         }
         return value == null ? "" : (String) value;
     }

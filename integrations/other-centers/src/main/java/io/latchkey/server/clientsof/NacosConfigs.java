@@ -50,13 +50,13 @@ record NacosConfigs(Contents contents, HttpLoop loop) {
     /** Nothing is done for everybody that a client wants for some. */
     private static Problem notForSome() {
         return Problem.badRequest(
-                "betaIps and tags are not kept here, and nothing was changed: for some clients first, use"
-                        + " 'latchkey gray start'");
+                "betaIps and tags are not supported; nothing was changed. For a gray release, use 'latchkey gray"
+                        + " start'");
     }
 
     private static void require(Visitor visitor, Verb verb, ConfigKey key) {
         if (!visitor.may(verb, Target.key(key.namespace(), key.key()))) {
-            throw Problem.notAllowed("'" + key.namespace() + "/" + key.key() + "' is not for these credentials");
+            throw Problem.notAllowed("permission denied for '" + key.namespace() + "/" + key.key() + "'");
         }
     }
 
@@ -68,7 +68,7 @@ record NacosConfigs(Contents contents, HttpLoop loop) {
         SeenNamespace namespace = contents.namespace(tree, key.namespace(), asker);
         byte[] value = namespace == null ? null : namespace.value(key.key());
         if (value == null) {
-            throw Problem.notFound("there is no '" + key.key() + "' in '" + key.namespace() + "'");
+            throw Problem.notFound("'" + key.key() + "' not found in '" + key.namespace() + "'");
         }
         return new Found(value, contents.md5(value), type(tree, key));
     }
@@ -112,12 +112,12 @@ record NacosConfigs(Contents contents, HttpLoop loop) {
             throw notForSome();
         } else if (!wanted.dataKey().isBlank()) {
             throw Problem.badRequest(
-                    "the key by which this value is encrypted can't be kept here, and nobody could read the"
-                            + " value without it; nothing was changed. Publish it without Nacos' encryption plugin");
+                    "encryptedDataKey is not supported, so the value could not be decrypted later; nothing was changed."
+                            + " Publish it without the Nacos encryption plugin");
         } else if (value.length == 0) {
-            throw Problem.badRequest("content is missing");
+            throw Problem.badRequest("content is required");
         } else if (value.length > bytesMax) {
-            throw Problem.tooLarge("a value has at most " + bytesMax + " bytes, not " + value.length);
+            throw Problem.tooLarge("the value has " + value.length + " bytes, which exceeds the limit of " + bytesMax);
         }
         ConfigKey key = wanted.key();
         require(visitor, Verb.WRITE, key);

@@ -35,9 +35,9 @@ record NacosKey(String dataId, String group, @Nullable String tenant) {
     /** @throws Problem if there can't be such a key */
     ConfigKey checked() {
         ConfigKey key = new ConfigKey(namespace(), name());
-        String problem = dataId.isEmpty() ? "dataId is missing" : key.problem();
+        String problem = dataId.isEmpty() ? "dataId is required" : key.problem();
         if (problem != null) {
-            throw Problem.badName("'" + name() + "' in '" + namespace() + "' is no name for a key: " + problem);
+            throw Problem.badName("invalid key '" + name() + "' in '" + namespace() + "': " + problem);
         }
         return key;
     }
@@ -45,8 +45,8 @@ record NacosKey(String dataId, String group, @Nullable String tenant) {
     /** The same of one that is to be published, which other servers of Nacos' clients have to take too. */
     ConfigKey publishable() {
         if (!NAMES.matcher(dataId).matches() || !NAMES.matcher(group).matches()) {
-            throw Problem.badName("dataId and group have letters, digits and . : _ - alone, and not '" + group
-                    + "' or '" + dataId + "'");
+            throw Problem.badName(
+                    "group '" + group + "' and dataId '" + dataId + "' must consist of letters, digits and . : _ -");
         }
         return checked();
     }
@@ -71,7 +71,7 @@ record NacosKey(String dataId, String group, @Nullable String tenant) {
             }
         }
         if (all.isEmpty()) {
-            throw Problem.badRequest("Listening-Configs names no configuration");
+            throw Problem.badRequest("Listening-Configs must list at least one configuration");
         }
         return all;
     }

@@ -124,8 +124,8 @@ record NacosPages(Contents contents) {
         for (Map.Entry<String, byte[]> each : page.of(found)) {
             bytes += each.getValue().length;
             if (bytes > contents.pageBytesMax()) {
-                throw Problem.tooLarge("the values of this page have more than " + contents.pageBytesMax()
-                        + " bytes: ask for less by a smaller pageSize");
+                throw Problem.tooLarge(
+                        "the values of this page exceed " + contents.pageBytesMax() + " bytes; use a smaller pageSize");
             }
             NacosKey key = NacosKey.at(each.getKey(), place.tenant());
             if (key != null) {
@@ -200,14 +200,14 @@ record NacosPages(Contents contents) {
                 return change(tree, key, each, value == null ? "" : new String(value, StandardCharsets.UTF_8));
             }
         }
-        throw Problem.notFound("'" + key.name() + "' in '" + key.namespace() + "' has no change " + nid
-                + ", or none that is still kept");
+        throw Problem.notFound("history entry " + nid + " of '" + key.name() + "' in '" + key.namespace()
+                + "' does not exist or is no longer retained");
     }
 
     private static List<Revision> readable(DataTree tree, Asker asker, NacosKey key) {
         ConfigKey ours = key.checked();
         if (!asker.visitor().may(Verb.READ, Target.key(ours.namespace(), ours.key()))) {
-            throw Problem.notAllowed("'" + ours.namespace() + "/" + ours.key() + "' is not for these credentials");
+            throw Problem.notAllowed("permission denied for '" + ours.namespace() + "/" + ours.key() + "'");
         }
         return new ConfigTree(tree).history(ours);
     }

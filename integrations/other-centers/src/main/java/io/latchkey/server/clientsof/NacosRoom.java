@@ -39,8 +39,8 @@ import org.jspecify.annotations.Nullable;
  * group's name.
  */
 public final class NacosRoom implements OtherClients {
-    static final String NO_NAMING = "only Nacos' configuration is served here, not its naming service: let"
-            + " spring.cloud.nacos.discovery.server-addr name a Nacos";
+    static final String NO_NAMING = "only the Nacos configuration API is supported, not service discovery; point"
+            + " spring.cloud.nacos.discovery.server-addr to a Nacos server";
 
     private static final String V1 = "/nacos/v1";
     private static final String CONFIGS = V1 + "/cs/configs";

@@ -77,7 +77,7 @@ final class NacosSignIn {
         return proof.map(known -> {
             if (known == null) {
                 throw Problem.notAllowed(
-                        "sign in first: with the name and password of a user, or with a token as the" + " password");
+                        "authentication required: use a user name and password, or an access token as the password");
             }
             return visitor.with(credentials.used(known), rights);
         });
@@ -104,7 +104,7 @@ final class NacosSignIn {
                     change.require(proof);
                     User user = change.rights().user(name);
                     if (user == null) {
-                        throw AccessRefusal.conflict("the user was removed meanwhile");
+                        throw AccessRefusal.conflict("the user has been removed");
                     }
                     SignInSession session = SignInSession.of(user, loop.wallClockMs() + SESSION_MS);
                     change.put(

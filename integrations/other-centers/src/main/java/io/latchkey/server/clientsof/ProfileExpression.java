@@ -25,7 +25,7 @@ final class ProfileExpression {
     /** @throws MalformedFile if it is no expression */
     static boolean matches(String expression, Collection<String> active) throws MalformedFile {
         if (expression.length() > LENGTH_MAX) {
-            throw new MalformedFile("an expression of profiles has more than " + LENGTH_MAX + " characters");
+            throw new MalformedFile("a profile expression must not exceed " + LENGTH_MAX + " characters");
         }
         ProfileExpression all = new ProfileExpression(expression, active);
         boolean matches = all.several();
@@ -77,6 +77,7 @@ final class ProfileExpression {
     }
 
     private MalformedFile malformed() {
-        return new MalformedFile("'" + expression + "' names no profiles; write them like prod & (eu | us)");
+        return new MalformedFile(
+                "invalid profile expression '" + expression + "'; use a form such as prod & (eu | us)");
     }
 }

@@ -115,7 +115,7 @@ class NacosGrpcTest extends WithUsers {
             assertThat(error(writer.ask("FutureRequest", new JsonObject()))).isEqualTo(302);
             assertThat(writer.ask("ServiceQueryRequest", new JsonObject().put("module", "naming"))
                             .getString("message"))
-                    .contains("naming service");
+                    .contains("service discovery");
             JsonObject wish = key("orders", "pool.max").put("content", "18");
             assertThat(writer.ask(
                                     "ConfigPublishRequest",
@@ -127,7 +127,7 @@ class NacosGrpcTest extends WithUsers {
                     .contains("1000000 bytes");
             assertThat(writer.ask("ConfigPublishRequest", wish.copy().put("content", 18))
                             .getString("message"))
-                    .contains("\"content\" is a text");
+                    .contains("\"content\" must be a string");
             assertThat(writer.ask("ConfigQueryRequest", key("orders", "pool.max"))
                             .getString("content"))
                     .isEqualTo("17");

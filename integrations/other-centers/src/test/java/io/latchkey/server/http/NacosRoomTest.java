@@ -104,7 +104,7 @@ class NacosRoomTest extends WithUsers {
         assertThat(form(CONFIGS, price + "&content=100", admin).body()).isEqualTo("true");
         assertThat(form(CONFIGS, price + "&content=1&tag=canary", admin).body()).contains("latchkey gray start");
         assertThat(form(CONFIGS, price + "&content=1&encryptedDataKey=x", admin).body())
-                .contains("can't be kept");
+                .contains("is not supported");
         assertThat(server.delete(CONFIGS + "?" + price + "&tag=canary", "Authorization", admin)
                         .statusCode())
                 .isEqualTo(400);

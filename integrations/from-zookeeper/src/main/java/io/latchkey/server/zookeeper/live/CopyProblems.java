@@ -14,18 +14,18 @@ final class CopyProblems {
     /** Who has refused what. */
     record Refusal(Remote where, Code code) {
         private String describe(String path) {
-            return where.name + " refuses " + path + " (" + code + ")";
+            return where.name + " rejected " + path + " (" + code + ")";
         }
 
         private String advice() {
             if (code == Code.NO_NODE) {
-                return ": the path behind its host and port does not exist there; make it first";
+                return ": the chroot path of the connect string does not exist; create it first";
             }
             return code != Code.NO_AUTH
                     ? ""
                     : where.provesName()
-                            ? ": who signs in there is not its super user, see --super-file"
-                            : ": its ACL does not let everybody do this; give the super user with --super-file";
+                            ? ": the authenticated user is not the superuser; see --super-file"
+                            : ": denied by the ACL; authenticate as the superuser with --super-file";
         }
     }
 

@@ -115,19 +115,20 @@ public final class LiveImport implements AutoCloseable {
                 || remote.refused()
                 || System.nanoTime() - begin > remote.patience().toNanos());
         if (remote.refused()) {
-            throw new ServiceUnavailableException(remote.place() + " does not let this client in; " + remote.trouble());
+            throw new ServiceUnavailableException(
+                    remote.place() + " rejected the client's credentials; " + remote.trouble());
         }
         if (!remote.connected()) {
             throw new ServiceUnavailableException(String.format(
-                    "%s has not answered for %d s (%s)",
+                    "%s has not responded for %d s (%s)",
                     remote.place(), remote.patience().toSeconds(), remote.trouble()));
         }
     }
 
     private int follow() throws InterruptedException, Refused {
         say.accept(String.format(
-                "Latchkey has all %,d znodes of ZooKeeper, and follows their changes. To switch, stop the applications,"
-                        + " then press Enter; Ctrl-C gives up",
+                "Latchkey has copied all %,d znodes and is replicating changes from ZooKeeper. To cut over, stop the"
+                        + " applications and press Enter; press Ctrl-C to abort",
                 mirror.copied.size()));
         while (true) {
             tasks.until(() -> missed || problems.isNews() || switchWanted.getAsBoolean());
@@ -144,13 +145,13 @@ public final class LiveImport implements AutoCloseable {
             if (isSame()) {
                 return mirror.copied.size();
             }
-            say.accept("ZooKeeper is still written to: stop the applications, then press Enter again");
+            say.accept("ZooKeeper is still receiving writes; stop the applications, then press Enter again");
         }
     }
 
     private int switchNow() throws InterruptedException, Refused {
         if (!isSame()) {
-            throw new Refused("ZooKeeper is still written to: stop the applications first");
+            throw new Refused("ZooKeeper is still receiving writes; stop the applications first");
         }
         return mirror.copied.size();
     }
@@ -187,25 +188,23 @@ public final class LiveImport implements AutoCloseable {
 
     private void checkAllCopied() throws Refused {
         if (problems.any()) {
-            throw new Refused("not everything could be copied: " + problems.tell()
-                    + ". What is there stays; go on with --resume when this is mended");
+            throw new Refused("the copy is incomplete: " + problems.tell()
+                    + ". Copied data is kept; fix the cause and continue with --resume");
         }
     }
 
     private void checkPlaces() throws InterruptedException, Refused {
         List<String> theirs = names(source);
         if (theirs.contains("latchkey")) {
-            throw new Refused(
-                    "ZooKeeper has a znode /latchkey, where Latchkey keeps data of its own: delete it there, or"
-                            + " copy it to another place");
+            throw new Refused("ZooKeeper contains /latchkey, which is reserved in Latchkey; delete or move that znode");
         }
         List<String> ours = new ArrayList<>(names(target));
         ours.removeAll(List.of("zookeeper", "latchkey"));
         if (!ours.isEmpty() && !plan.resume()) {
-            throw new Refused("Latchkey has data already ("
+            throw new Refused("Latchkey already contains data ("
                     + String.join(", ", ours.subList(0, Math.min(5, ours.size())))
-                    + "), and nothing is written over. If an earlier copy was interrupted, go on with --resume: it makes"
-                    + " Latchkey's tree like ZooKeeper's, and deletes what only Latchkey has");
+                    + "), which will not be overwritten. To continue an interrupted copy, use --resume; it makes the"
+                    + " Latchkey tree identical to ZooKeeper's and deletes znodes that exist only in Latchkey");
         }
     }
 
@@ -225,7 +224,7 @@ public final class LiveImport implements AutoCloseable {
                                 .code()
                         == Code.OK;
         if (!whole) {
-            say.accept("this ZooKeeper is older than 3.6: each znode is watched by itself");
+            say.accept("this ZooKeeper is older than 3.6, so each znode is watched individually");
             mirror.watchEachNode();
         }
     }

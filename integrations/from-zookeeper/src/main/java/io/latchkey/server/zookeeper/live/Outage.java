@@ -23,7 +23,7 @@ final class Outage {
     void look() {
         if (remote.connected()) {
             if (nextSeconds > FIRST_SECONDS) {
-                say.accept(remote.name + " answers");
+                say.accept(remote.name + " is responding again");
             }
             nextSeconds = 0;
             return;
@@ -36,7 +36,7 @@ final class Outage {
         long seconds = TimeUnit.NANOSECONDS.toSeconds(now - beginNanos);
         if (seconds >= nextSeconds) {
             say.accept(String.format(
-                    "waiting for %s, for %d s so far (%s). This goes on when it answers; Ctrl-C gives up",
+                    "waiting for %s for %d s (%s). The copy resumes when it responds; press Ctrl-C to abort",
                     remote.place(), seconds, remote.trouble()));
             nextSeconds = seconds + Math.min(seconds, PAUSE_SECONDS_MAX);
         }

@@ -83,7 +83,7 @@ final class Remote implements AutoCloseable {
     /** Why there is no connection. */
     String trouble() {
         String trouble = session.lastTrouble();
-        return trouble.equals(untried) ? "no answer yet" : trouble;
+        return trouble.equals(untried) ? "no response yet" : trouble;
     }
 
     /** How long to wait for the first connection. */

@@ -175,7 +175,7 @@ class LiveImportTest {
         CompletableFuture<Integer> done = started(copy);
         Waiting.until(
                 "all is copied",
-                () -> done.isDone() || said.stream().anyMatch(line -> line.startsWith("Latchkey has all")));
+                () -> done.isDone() || said.stream().anyMatch(line -> line.startsWith("Latchkey has copied all")));
         return done;
     }
 
@@ -210,7 +210,7 @@ class LiveImportTest {
         ours.create("/only/ours", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
         try (LiveImport copy = copy(false, false)) {
             assertThatThrownBy(copy::run)
-                    .hasMessageContaining("Latchkey has data already (")
+                    .hasMessageContaining("Latchkey already contains data (")
                     .hasMessageContaining("--resume");
         }
         try (LiveImport copy = copy(true, true)) {
@@ -270,7 +270,7 @@ class LiveImportTest {
                 Waiting.until("it says what it waits for", () -> !said.isEmpty());
                 assertThat(said.get(0))
                         .startsWith("waiting for ZooKeeper at " + slow.address())
-                        .contains("no answer yet", "Ctrl-C gives up");
+                        .contains("no response yet", "press Ctrl-C to abort");
                 slow.heal();
                 entered.set(true);
                 Waiting.get(done);
@@ -282,7 +282,7 @@ class LiveImportTest {
     @Test
     void a_part_of_the_tree_that_is_not_there_is_named() throws Exception {
         try (LiveImport copy = copy(ClientOptions.builder("127.0.0.1:" + stock.port() + "/none"), true, false)) {
-            assertThatThrownBy(copy::run).hasMessageContaining("the path behind its host and port does not exist");
+            assertThatThrownBy(copy::run).hasMessageContaining("the chroot path of the connect string does not exist");
         }
     }
 
