@@ -52,7 +52,7 @@ class AdminUiIT extends WithBrowser {
         open("home");
         browser.see("h1", "up to date");
         browser.see("table td", "leader");
-        browser.see("#health", "All well");
+        browser.see("#health", "Healthy");
         browser.screenshot("cluster");
     }
 
@@ -62,11 +62,11 @@ class AdminUiIT extends WithBrowser {
         openKey("both", "pool");
         try (Browser second = new Browser()) {
             second.open(address(2, "config/both/pool"));
-            second.see("#others", "Open elsewhere too");
-            browser.see("#others", "somebody else");
+            second.see("#others", "Also editing");
+            browser.see("#others", "another user");
             browser.screenshot("open-elsewhere");
             second.open(address(2, "home"));
-            browser.seeNoMore("#others", "somebody else");
+            browser.seeNoMore("#others", "another user");
         }
     }
 
@@ -74,18 +74,18 @@ class AdminUiIT extends WithBrowser {
     void leadership_is_handed_over_and_a_server_that_does_not_run_is_not_let_in() {
         open("home");
         browser.see("table td", "leader");
-        browser.click(".row-actions button[aria-label^='Hand over']");
+        browser.click(".row-actions button[aria-label^='Transfer leadership']");
         browser.screenshot("hand-over");
         browser.see("dialog", "No election is needed");
         browser.click("dialog button.primary");
-        browser.see(".toast", "leads.");
+        browser.see(".toast", "is the leader.");
         browser.see("table td", "leader");
         browser.seeNoMore(".attention", "");
         browser.click(".heading button");
         browser.fill("dialog input[name=serverId]", "1");
         browser.fill("dialog input[name=address]", "127.0.0.1:1");
         browser.click("dialog button.primary");
-        browser.see("dialog .banner.bad", "Server 1 is a member already");
+        browser.see("dialog .banner.bad", "Server 1 is already a member");
         browser.press(Keys.ESCAPE);
         browser.click(".heading button");
         browser.fill("dialog input[name=serverId]", "9");
@@ -178,8 +178,8 @@ class AdminUiIT extends WithBrowser {
             browser.tabTo("#locks th a", false);
             browser.press(Keys.ENTER);
             browser.see("h1", "reports/nightly");
-            browser.see("td .badge", "holds");
-            browser.see("#told", ", 1 waits");
+            browser.see("td .badge", "holder");
+            browser.see("#told", ", 1 waiting");
             browser.see("th", "the one who waits");
             wear("dark");
             speak("zh", "首页");
@@ -187,9 +187,9 @@ class AdminUiIT extends WithBrowser {
             browser.screenshot("lock-dark-chinese");
             speak("en", "Home");
             wear("auto");
-            browser.see("td .badge", "holds");
+            browser.see("td .badge", "holder");
             browser.tabTo(
-                    "td button[aria-label^='Take away the place of "
+                    "td button[aria-label^='Force release the entry of "
                             + ProcessHandle.current().pid() + "']",
                     false);
             browser.press(Keys.ENTER);
@@ -198,10 +198,10 @@ class AdminUiIT extends WithBrowser {
             browser.fill("dialog input[name=reason]", "its host is being repaired");
             browser.screenshot("lock-take-away");
             browser.press(Keys.ENTER);
-            browser.see(".toast", "has been taken away");
+            browser.see(".toast", "was force-released");
             assertThat(Waiting.get(lease.lost())).isEqualTo(LossReason.ENTRY_REMOVED);
             Waiting.get(waiting).close();
-            browser.see("main", "Nobody holds this lock");
+            browser.see("main", "has no holder and no waiters");
             go("locks");
             browser.see("td", "its host is being repaired");
             browser.screenshot("locks-taken");
@@ -221,7 +221,7 @@ class AdminUiIT extends WithBrowser {
         open("tree?path=/config/origin");
         browser.click("#edit");
         browser.click("#copy-znode");
-        browser.see("dialog", "It has 3 znodes");
+        browser.see("dialog", "subtree has 3 znodes");
         browser.fill("dialog input[name=to]", "/origin-copy");
         browser.screenshot("tree-copy");
         browser.press(Keys.ENTER);
@@ -244,7 +244,7 @@ class AdminUiIT extends WithBrowser {
             open("locks");
             browser.see("#deadlocks .banner.warn", "Possible deadlocks: 1");
             browser.see("#deadlocks th", "billing");
-            browser.see("#deadlocks h2", "and the other way round");
+            browser.see("#deadlocks h2", "are waiting for each other");
             browser.see("#health.warn", "Possible deadlocks: 1");
             browser.screenshot("deadlock");
             wear("dark");
@@ -304,28 +304,28 @@ class AdminUiIT extends WithBrowser {
         browser.open(address(follower, "config/health/key"));
         browser.seeWritten("before");
         cluster.kill(IntStream.of(leader));
-        browser.see(".toast", "leads.");
+        browser.see(".toast", "is the leader.");
         browser.see("#health", "Not connected: server " + leader);
         browser.screenshot("server-down");
         new Others(cluster.api(follower)).publish("health", "key", "after");
         browser.seeWritten("after");
         cluster.startMissing();
-        browser.see("#health", "All well");
+        browser.see("#health", "Healthy");
         Object place = placeOfTitle();
         cluster.kill(IntStream.of(follower));
-        browser.see("#health", "Not reachable");
-        browser.see(".banner.bad", "does not answer");
+        browser.see("#health", "Unreachable");
+        browser.see(".banner.bad", "is not responding");
         assertThat(placeOfTitle()).as("nothing moves under the pointer").isEqualTo(place);
         cluster.restart(follower, "--data-free-bytes-min", String.valueOf(1L << 50));
         browser.see("#health", "Disk nearly full");
         browser.write("mine");
         publish("");
-        browser.see("dialog .banner.bad", "takes no writes now: its disk is nearly full");
+        browser.see("dialog .banner.bad", "is read-only: the disk is nearly full");
         browser.screenshot("disk-full");
         browser.press(Keys.ESCAPE);
         browser.click("#revert");
         cluster.restart(follower);
-        browser.see("#health", "All well");
+        browser.see("#health", "Healthy");
         assertThat(browser.complaints())
                 .allMatch(complaint -> complaint.contains("net::ERR_") || complaint.contains("503"));
     }

@@ -84,7 +84,7 @@ class EditingIT extends WithBrowser {
         browser.fill("dialog input[name=author]", "Ann");
         browser.run("window.fetch = () => Promise.reject(new TypeError('Failed to fetch'));");
         browser.click("#publish-now");
-        browser.see("dialog .banner", "does not answer");
+        browser.see("dialog .banner", "is not responding");
     }
 
     @Test
@@ -134,7 +134,7 @@ class EditingIT extends WithBrowser {
         browser.see("dialog h2", "Restore version 1 of lost/db/url");
         browser.click("#restore-now");
         browser.see(".toast", "Restored as version 3");
-        browser.see("main .empty", "No key was deleted");
+        browser.see("main .empty", "No deleted keys");
         assertThat(others.text("lost", "db/url")).isEqualTo("jdbc:one");
     }
 
@@ -256,7 +256,7 @@ class EditingIT extends WithBrowser {
         browser.see("#keys tr", "20");
         browser.see("#keys .brief", "<b id='bold'>x</b>");
         browser.see("#keys .brief[title='20,000 bytes']", "Large: 20,000 bytes");
-        browser.see("#keys .brief", "Not text");
+        browser.see("#keys .brief", "Binary");
         browser.see("#keys .brief", "Encrypted");
         others.publish("listed", "db/pool.max", "30");
         browser.see("#keys .brief", "30");
@@ -346,7 +346,7 @@ class EditingIT extends WithBrowser {
         browser.screenshot("many-keys");
         assertThat(rows()).isLessThan(100);
         browser.fill("#filter", "nowhere");
-        browser.see("aside", "No key matches");
+        browser.see("aside", "No keys match");
     }
 
     /** Typed over coloured text, whose colour the browser would keep by an inline style. */

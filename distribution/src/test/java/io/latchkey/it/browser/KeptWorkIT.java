@@ -93,7 +93,7 @@ class KeptWorkIT extends WithBrowser {
         browser.seeNoMore("dialog", "");
         browser.seeWritten("<<<<<<<");
         browser.click("#publish");
-        browser.see("dialog .banner", "still marked");
+        browser.see("dialog .banner", "conflict markers");
         assertThat(browser.run("return document.querySelector('dialog input[name=comment]').value"))
                 .isEqualTo("Black Friday");
     }
@@ -135,7 +135,7 @@ class KeptWorkIT extends WithBrowser {
         browser.fill("dialog input[name=author]", "Ann");
         others.publish("kept", "restored", "three");
         browser.click("#restore-now");
-        browser.see("dialog .banner", "Nothing was restored: somebody else has published version 3");
+        browser.see("dialog .banner", "Nothing was restored, because another user published version 3");
         browser.seeDiff("three", "one");
         browser.screenshot("restore-late");
         assertThat(others.text("kept", "restored")).isEqualTo("three");
@@ -160,7 +160,7 @@ class KeptWorkIT extends WithBrowser {
             browser.fill("main input[type=search]", "billing ");
             browser.see("#locks th", "report");
             browser.fill("main input[type=search]", "nobody");
-            browser.see("main", "No lock matches");
+            browser.see("main", "No lock name, holder or waiter matches");
             browser.screenshot("locks-none");
             orders.ensureValid();
             report.ensureValid();

@@ -88,7 +88,7 @@ class ManyKeysIT extends WithBrowser {
                 hundred.add(create("/big/key-0-" + i, VALUE));
             }
             browser.fill("#filter", "key-0-");
-            browser.see("aside", "No key matches");
+            browser.see("aside", "No keys match");
             measure("100 keys of others", () -> {
                 client.multi(hundred);
                 browser.see("[role=treeitem]", "key-0-0");

@@ -30,11 +30,11 @@ class OtherClustersIT {
             there.makeAdministrator("eve", PASSWORD);
 
             browser.open(home.api(1) + "/#/config/orders?tab=compare");
-            browser.click("button.enter", "Sign in at staging");
+            browser.click("button.enter", "Sign in to staging");
             browser.fill("dialog input[name=user]", "eve");
             browser.fill("dialog input[name=password]", "another horse");
             browser.press(Keys.ENTER);
-            browser.see("dialog .banner.bad", "The name or the password is wrong");
+            browser.see("dialog .banner.bad", "Incorrect username or password");
             browser.fill("dialog input[name=password]", PASSWORD);
             browser.press(Keys.ENTER);
             browser.see("#sides thead", "staging/orders");
@@ -56,7 +56,7 @@ class OtherClustersIT {
             browser.click(".copy-to", "Copy 1 to staging/orders");
             browser.seeDiff("20", "30");
             browser.click("dialog button[name=draft]");
-            browser.see(".toast", "Saved as drafts of staging/orders");
+            browser.see(".toast", "Saved as drafts in staging/orders");
             browser.click("#sides input[aria-label='pool.max']");
             browser.click(".copy-to", "Copy 1 to staging/orders");
             browser.click("#carry-now");
@@ -64,7 +64,7 @@ class OtherClustersIT {
             browser.seeNoMore("#sides", "pool.max");
 
             browser.click("button", "Sign out");
-            browser.see("button.enter", "Sign in at staging");
+            browser.see("button.enter", "Sign in to staging");
             browser.seeNoMore("#sides", "retries");
             assertThat(browser.complaints()).isEmpty();
         }

@@ -32,7 +32,7 @@ final class Others {
     }
 
     void publish(String namespace, String key, byte[] value) throws IOException, InterruptedException {
-        publish(namespace, key, value, "somebody else", "");
+        publish(namespace, key, value, "another user", "");
     }
 
     void publish(String namespace, String key, byte[] value, String author, String comment)

@@ -186,7 +186,7 @@ class PagesIT extends WithBrowser {
     @Test
     void an_address_that_was_cut_off_is_explained() {
         open("config/%E0%A4%A");
-        browser.see("h1", "This address leads nowhere");
+        browser.see("h1", "Page not found");
         browser.click("main a");
         browser.see("h1", "up to date");
     }
@@ -225,7 +225,7 @@ class PagesIT extends WithBrowser {
     void of_a_time_before_the_server_nothing_is_told() throws Exception {
         long now = System.currentTimeMillis();
         open("home?span=" + (now - 7_200_000) + "-" + (now - 3_600_000));
-        browser.see("#timeline", "Nothing happened in this time");
+        browser.see("#timeline", "No activity in this time range");
         browser.seeNoMore(".heading .num", ""); // nor do the charts tell the figures of now
     }
 
@@ -255,22 +255,22 @@ class PagesIT extends WithBrowser {
 
             browser.press(Keys.ESCAPE);
             browser.see("dialog .banner.bad", "Nothing was changed");
-            browser.seeNoMore("dialog h2", "Administrators only");
+            browser.seeNoMore("dialog h2", "Admin key required");
             assertThat(browser.focusIsOn("dialog input[name=reason]")).isTrue();
 
             browser.press(Keys.ENTER);
             browser.see(FIELD);
             browser.press("open barley, 麦子", Keys.ENTER);
-            browser.see("dialog .banner.bad", "That is not the administrator's key");
+            browser.see("dialog .banner.bad", "Incorrect admin key");
             browser.screenshot("admin-key-wrong");
             assertThat(lease.isValid()).isTrue();
             browser.press(Files.readString(keyFile).strip(), Keys.ENTER);
-            browser.see(".toast", "has been taken away");
+            browser.see(".toast", "was force-released");
             assertThat(Waiting.get(lease.lost())).isEqualTo(LossReason.ENTRY_REMOVED);
         }
         go("home");
         addObserver(7);
-        browser.see(".toast", "Server 7 is a member");
+        browser.see(".toast", "Server 7 was added");
     }
 
     @Test

@@ -42,7 +42,7 @@ class PastIT extends WithBrowser {
         browser.see("#then tr", "Black Friday");
         browser.see("#then tr", "a new feature");
         browser.see("#then tr", "deleted");
-        browser.click("#then button[aria-label='Look pool.max']");
+        browser.click("#then button[aria-label='View diff pool.max']");
         browser.seeDiff("20", "60");
         new Looks(browser).check("the past", "past");
 
@@ -53,7 +53,7 @@ class PastIT extends WithBrowser {
         browser.press(Keys.TAB, "too many");
         publish("night", "pool.max", "70", "Eve", "nobody has seen this yet");
         browser.press(Keys.ENTER);
-        browser.see("dialog .banner.warn", "others were faster: Eve");
+        browser.see("dialog .banner.warn", "modified concurrently by Eve");
         browser.seeDiff("70", "20");
         browser.screenshot("past-late");
         assertThat(others.text("night", "pool.max")).isEqualTo("70");
@@ -65,7 +65,7 @@ class PastIT extends WithBrowser {
         browser.click("#go-back", "Restore all 2");
         browser.see("dialog", "0 changed, 1 new, 1 deleted");
         browser.click("#carry-now");
-        browser.see("#past", "all was as it is now");
+        browser.see("#past", "no changes since");
         assertThat(others.text("night", "gone")).isEqualTo("x");
         assertThat(others.has("night", "made")).isFalse();
         browser.click("#now");
@@ -84,11 +84,11 @@ class PastIT extends WithBrowser {
             others.publish("known", "busy", "v" + i);
         }
         open("config/known?at=" + then);
-        browser.see("main .banner", "not kept any more: busy");
-        browser.see("#past", "all was as it is now");
+        browser.see("main .banner", "no longer retained: busy");
+        browser.see("#past", "no changes since");
         browser.choose("#when input", "2001-02-03T04:05");
         browser.see("#past", "there were no keys");
         browser.choose("#when input", "9999-02-03T04:05");
-        browser.see("#no-past", "has not come yet");
+        browser.see("#no-past", "is in the future");
     }
 }

@@ -69,20 +69,20 @@ class ReleasesIT extends WithBrowser {
         openKey("shop", "pool.max");
         browser.write("20");
         browser.pressWithControl("s");
-        browser.see("dialog fieldset", "All applications (10)");
+        browser.see("dialog fieldset", "All instances (10)");
         browser.click("#some");
-        browser.see("#matching", " of 10 connected applications ");
+        browser.see("#matching", " of 10 connected instances ");
         browser.click("dialog .instances label", "orders");
-        browser.see("#matching", "10 of 10 connected applications get it");
+        browser.see("#matching", "10 of 10 connected instances match");
         browser.click("dialog .instances label", "orders");
         browser.see("#publish-now:disabled");
         browser.click("dialog .instances .ticks label", "orders-0");
         browser.see("dialog summary", "stage=canary");
-        browser.see("#matching", "1 of 10 connected applications gets it");
+        browser.see("#matching", "1 of 10 connected instances matches");
         browser.fill("dialog input[name=author]", "Ann");
         browser.screenshot("publish-to-some");
         browser.click("#publish-now");
-        browser.see("#arriving", "1 of 1 application has it");
+        browser.see("#arriving", "1 of 1 instance has it");
         browser.screenshot("gray");
         assertThat(having("20")).isEqualTo(1);
         assertThat(others.text("shop", "pool.max")).isEqualTo("10");
@@ -92,7 +92,7 @@ class ReleasesIT extends WithBrowser {
         browser.seeNoMore("dialog", "");
         browser.see("main .badge", "Version 2");
         browser.click("#tab-delivery");
-        browser.see("#panel-delivery", "10 of 10 applications have 20");
+        browser.see("#panel-delivery", "10 of 10 instances have 20");
         browser.screenshot("delivery");
         assertThat(having("20")).isEqualTo(INSTANCES);
 
@@ -103,7 +103,7 @@ class ReleasesIT extends WithBrowser {
         browser.click("#restore-now");
         browser.see("main .badge", "Version 3");
         browser.click("#tab-delivery");
-        browser.see("#panel-delivery", "10 of 10 applications have 10");
+        browser.see("#panel-delivery", "10 of 10 instances have 10");
         assertThat(having("10")).isEqualTo(INSTANCES);
     }
 
@@ -119,13 +119,13 @@ class ReleasesIT extends WithBrowser {
         browser.seeDiff("20", "50");
         others.publish("incident", "pool.max", "5".getBytes(StandardCharsets.UTF_8), "Ben", "nothing above!");
         browser.click("dialog form button[type=submit]", "Publish to all");
-        browser.see("dialog .gray-change .banner", "Ben has published version 2");
+        browser.see("dialog .gray-change .banner", "Ben published version 2");
         browser.seeDiff("5", "50");
-        browser.see("dialog form button[type=submit]", "Publish all the same");
+        browser.see("dialog form button[type=submit]", "Publish anyway");
         browser.screenshot("gray-conflict");
         assertThat(others.text("incident", "pool.max")).isEqualTo("5");
         browser.click("#keep-published");
-        browser.see(".toast", "has ended");
+        browser.see(".toast", "was aborted");
         assertThat(others.text("incident", "pool.max")).isEqualTo("5");
     }
 
@@ -143,7 +143,7 @@ class ReleasesIT extends WithBrowser {
             browser.click("#publish");
             browser.fill("dialog input[name=author]", "Ann");
             browser.click("#publish-now");
-            browser.see("#arriving", "1 refused");
+            browser.see("#arriving", "1 rejected");
             browser.see("#arriving td", "broken/pool.max: ");
             browser.screenshot("refused");
             browser.click("#arrived");
@@ -172,11 +172,11 @@ class ReleasesIT extends WithBrowser {
             browser.see("code-editor:focus-within");
             browser.pressWithControl("k");
             browser.fill("dialog input", "nothing has this");
-            browser.see("dialog", "Nothing found among");
+            browser.see("dialog", "No results in");
             browser.fill("dialog input", "release lock haystack");
-            browser.see("[role=option][aria-selected=true]", "Take lock haystack/7 away");
+            browser.see("[role=option][aria-selected=true]", "Force release lock haystack/7");
             browser.press(Keys.ENTER);
-            browser.see("dialog h2", "Take haystack/7 away?");
+            browser.see("dialog h2", "Force release haystack/7?");
             browser.press(Keys.ESCAPE);
             browser.seeNoMore("dialog", "");
             lease.ensureValid();
@@ -196,7 +196,7 @@ class ReleasesIT extends WithBrowser {
                 Files.writeString(folder.resolve("other.txt"), "after").toString(),
                 Files.writeString(folder.resolve("new.txt"), "你好").toString());
         browser.load("#import-files", paths);
-        browser.see("dialog", "1 changed, 1 new, 1 the same");
+        browser.see("dialog", "1 changed, 1 new, 1 unchanged");
         browser.click("#plan button");
         browser.seeDiff("before", "after");
         browser.screenshot("import");
@@ -211,7 +211,7 @@ class ReleasesIT extends WithBrowser {
         browser.screenshot("release");
         browser.click("#releases .undo");
         browser.click("dialog button.primary");
-        browser.see(".toast", "is taken back");
+        browser.see(".toast", "was rolled back");
         assertThat(others.text("files", "other.txt")).isEqualTo("before");
         assertThat(others.has("files", "new.txt")).isFalse();
     }
@@ -252,10 +252,10 @@ class ReleasesIT extends WithBrowser {
         others.publish("late", "pool", "max=9\nmin=1\n");
         open("config/late?tab=drafts");
         browser.click("#drafts input");
-        browser.see("main .banner", "Others have published these keys since");
+        browser.see("main .banner", "These keys were published after");
         browser.screenshot("draft-outdated");
         browser.click("#drafts th a", "pool");
-        browser.see(".toast", "joined with version 2");
+        browser.see(".toast", "merged with the current version 2");
         browser.seeWritten("name=x");
         browser.seeWritten("max=9");
         browser.click("#publish");
@@ -289,7 +289,7 @@ class ReleasesIT extends WithBrowser {
         browser.fill("dialog input[name=author]", "Ann");
         browser.screenshot("compare-copy");
         browser.click("#carry-now", "Publish to live");
-        browser.see("main .empty", "Both have the same keys and values");
+        browser.see("main .empty", "have the same keys and values");
         assertThat(others.text("live", "pool.yaml")).isEqualTo("min: 1\nmax: 25\n");
         assertThat(others.text("live", "feature")).isEqualTo("on");
     }
@@ -315,7 +315,7 @@ class ReleasesIT extends WithBrowser {
         browser.see("dialog input[name=marked]:invalid");
         browser.click("dialog input[name=marked]");
         browser.click("dialog button[name=draft]");
-        browser.see(".toast", "Saved as drafts of marks: 1");
+        browser.see(".toast", "Saved as drafts in marks: 1");
         assertThat(others.text("marks", "pool")).isEqualTo("max=1\n");
         browser.click("#tab-drafts");
         browser.click("#drafts input");
@@ -347,7 +347,7 @@ class ReleasesIT extends WithBrowser {
         browser.click("#sides thead input");
         browser.click(".copy-to", "Copy 1 to till-production");
         browser.click("dialog button[name=draft]");
-        browser.see(".toast", "Saved as drafts of till-production: 1");
+        browser.see(".toast", "Saved as drafts in till-production: 1");
         assertThat(others.text("till-production", "pool.yaml")).isEqualTo("min: 1\nmax: 10\n");
     }
 }

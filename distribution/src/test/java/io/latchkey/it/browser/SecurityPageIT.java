@@ -93,7 +93,7 @@ class SecurityPageIT {
         assertThat(blocks).hasSize(4);
         try (Cluster cluster = Cluster.started(dir, SERVERS)) {
             type(blocks.get(0), bin, cluster.api(1));
-            assertThat(type(blocks.get(1), bin, cluster.api(1))).contains("made ann, who is admin");
+            assertThat(type(blocks.get(1), bin, cluster.api(1))).contains("created user ann with roles: admin");
             String settings = blocks.get(2).replace("/etc/latchkey", dir.toString());
             for (int server = 1; server <= SERVERS; server++) {
                 cluster.configure(server, settings);
@@ -102,7 +102,7 @@ class SecurityPageIT {
             String api = cluster.api(2).replace("http://127.0.0.1", "https://localhost");
             String said = type(blocks.get(3).replace("https://config.example:8080", api), bin, api);
             assertThat(said)
-                    .contains("signed in to " + api + " as ann until", "made ben, who is editor")
+                    .contains("signed in to " + api + " as ann until", "created user ben with roles: editor")
                     .contains("yes: role editor allows: write config:")
                     .containsPattern("ann +127.0.0.1 +http +make +config:orders/pool.max +done");
             assertThat(dir.resolve("billing.token")).content().startsWith("lk_").hasLineCount(1);

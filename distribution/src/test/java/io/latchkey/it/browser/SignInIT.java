@@ -40,7 +40,7 @@ class SignInIT extends WithBrowser {
         others.publish("orders", "proxied", "1");
         open("home");
         browser.click("#first-user");
-        browser.see("dialog li", "There is no way back");
+        browser.see("dialog li", "This cannot be undone");
         browser.screenshot("first-user");
         browser.fill("dialog input[name=user]", "ann");
         browser.fill("dialog input[name=password]", PASSWORD);
@@ -101,7 +101,7 @@ class SignInIT extends WithBrowser {
         browser.forgetCookies();
         open("config/orders/pool.max");
         signIn("ann", "wrong horse");
-        browser.see(".door .banner.bad", "The name or the password is wrong");
+        browser.see(".door .banner.bad", "Incorrect username or password");
         browser.press(Keys.ESCAPE, Keys.ESCAPE);
         assertThat(browser.focusIsOn(".door *")).isTrue();
         signIn("ann", PASSWORD);
@@ -149,10 +149,10 @@ class SignInIT extends WithBrowser {
         openAs("ann", PASSWORD, "config/bank");
         browser.see("main .badge", "review");
         endReviews();
-        browser.see(".toast", "until a second person asks for the same");
+        browser.see(".toast", "when a second user makes the same request");
         openAs("bea", PASSWORD, "config/bank");
         endReviews();
-        browser.see(".toast", "are saved");
+        browser.see(".toast", "were saved");
         browser.seeNoMore("main .badge", "review");
     }
 
@@ -165,11 +165,11 @@ class SignInIT extends WithBrowser {
         browser.fill("dialog input[name=password]", "another horse");
         browser.fill("dialog input[name=again]", "another horse");
         browser.press(Keys.ENTER);
-        browser.see("dialog .banner.bad", "not your present password");
+        browser.see("dialog .banner.bad", "current password is incorrect");
         browser.screenshot("account");
         browser.fill("dialog input[name=old]", PASSWORD);
         browser.press(Keys.ENTER);
-        browser.see(".toast", "Your password is changed");
+        browser.see(".toast", "Your password was changed");
         openAs("pat", "another horse", "home");
     }
 
@@ -227,7 +227,7 @@ class SignInIT extends WithBrowser {
         browser.fill("dialog input[name=name]", "team");
         browser.fill("dialog textarea", "wrte orders");
         browser.click("dialog button.primary");
-        browser.see("dialog .banner.bad", "'wrte' is none of read, write, lock, administer");
+        browser.see("dialog .banner.bad", "must be read, write, lock or administer, but is 'wrte'");
         browser.fill("dialog textarea", "write orders");
         browser.see("dialog .banner.warn", "but not read: config:orders");
         browser.choose("dialog select[name=edits]", "orders");
@@ -243,7 +243,7 @@ class SignInIT extends WithBrowser {
         browser.click("dialog button.primary");
         browser.see("td .badge", "team");
 
-        browser.click("main nav a", "Who may do what");
+        browser.click("main nav a", "Check permissions");
         browser.fill("main input[name=who]", "tom");
         browser.see("main select").sendKeys("write");
         browser.fill("main input[name=target]", "orders/pool.max");
@@ -265,25 +265,25 @@ class SignInIT extends WithBrowser {
         browser.seeNoMore("th", "team");
         browser.click("button[aria-label='Reset anonymous']");
         browser.click("dialog button.primary");
-        browser.see("dialog .banner.bad", "there is nothing to remove");
+        browser.see("dialog .banner.bad", "already has its default rules");
         assertThat(browser.complaints()).allMatch(complaint -> complaint.matches(".*status of 4(00|09).*"));
     }
 
     @Test
     void the_client_port_is_shut_and_opened_again_by_a_button_each() throws Exception {
         openAs("ann", PASSWORD, "home");
-        browser.see("#open-port", "whoever reaches it may change everything");
+        browser.see("#open-port", "unauthenticated clients can change all data");
         wearAndCheck("open port", "open-port", "light", "dark", "header");
         wear("auto");
         browser.click("#open-port a");
-        browser.see("#client-port", "whoever reaches it may change everything");
+        browser.see("#client-port", "unauthenticated clients can change all data");
         try (ZooKeeper stranger = Stock.connect(cluster.server(1))) {
             browser.click("#close-port");
             browser.see("#strangers td", "0x" + Long.toHexString(stranger.getSessionId()));
             browser.screenshot("close-port");
             stranger.getChildren("/config", false);
             browser.click("dialog button.danger");
-            browser.see("#client-port", "is shut");
+            browser.see("#client-port", "requires authentication");
             assertThatThrownBy(() -> stranger.getChildren("/config", false))
                     .isInstanceOf(KeeperException.NoAuthException.class);
             go("home");
@@ -309,7 +309,7 @@ class SignInIT extends WithBrowser {
         browser.seeNoMore("nav.main", "Clients");
         browser.run("location.hash = '#/sessions'");
         browser.see("main .banner.bad", "no rule of sam (service) allows: read server");
-        browser.see("#health", "Cluster not shown to you");
+        browser.see("#health", "No permission to view cluster status");
         browser.screenshot("not-shown");
         go("config");
         browser.see("[role=treeitem]", "pool.max");
@@ -347,7 +347,7 @@ class SignInIT extends WithBrowser {
         browser.choose("dialog select[name=same]", "sid");
         browser.screenshot("same-person");
         browser.click("dialog button.primary");
-        browser.see("td", "the same person as sid");
+        browser.see("td", "linked to sid");
         browser.click("button[aria-label='Sign out sid']");
         browser.see("dialog h2", "sid, sid-adm");
         browser.click("dialog input[name=disable]");
@@ -357,8 +357,8 @@ class SignInIT extends WithBrowser {
         assertThat(send("GET", "namespaces", "", sid)).isEqualTo(401);
 
         browser.click("main nav a", "Tokens");
-        browser.click("#tokens-only label", "whose maker is gone");
-        browser.see("td .badge", "gone");
+        browser.click("#tokens-only label", "creator deleted");
+        browser.see("td .badge", "deleted");
         browser.see("th", "sids-shop");
         browser.screenshot("tokens-left");
     }
@@ -373,7 +373,7 @@ class SignInIT extends WithBrowser {
         browser.click("#publish");
         browser.see("dialog output", "eva");
         putUser("eva", "another horse", "editor");
-        browser.see(".door", "Your sign-in has ended");
+        browser.see(".door", "Your session has expired");
         browser.screenshot("sign-in-again");
         assertThat(browser.focusIsOn(".door input[name=password]")).isTrue();
         browser.press("another horse", Keys.ENTER);
@@ -402,7 +402,7 @@ class SignInIT extends WithBrowser {
         browser.write("hours of work");
         browser.see("main .badge", "edited");
         assertThat(send("DELETE", "access/users/tom", "", administrator())).isEqualTo(204);
-        browser.see(".door #unsaved", "Your edits of pool.max are not published");
+        browser.see(".door #unsaved", "Your edits to pool.max are not published");
         browser.screenshot("removed");
         browser.run("URL.createObjectURL = blob => { window.saved = blob; return '#'; };");
         browser.click(".door #unsaved button");
@@ -441,12 +441,12 @@ class SignInIT extends WithBrowser {
         browser.choose("main select[name=action]", "delete");
         browser.choose("main input[name=since]", "2020-01-01T00:00");
         browser.click("main form button[type=submit]");
-        browser.seeNoMore("main td", "make");
+        browser.seeNoMore("main td", "create");
         browser.see("main td", "user yan");
         browser.screenshot("audit-filtered");
         browser.reload();
         browser.see("main td", "user yan");
-        browser.seeNoMore("main td", "make");
+        browser.seeNoMore("main td", "create");
         assertThat(browser.run("return document.querySelector('main select[name=action]').value"))
                 .isEqualTo("delete");
         assertThat(browser.run("return document.querySelector('main input[name=since]').value"))

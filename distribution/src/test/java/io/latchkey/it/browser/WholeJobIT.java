@@ -46,13 +46,13 @@ class WholeJobIT extends WithBrowser {
         browser.see("main .badge", "edited");
         browser.click("#publish-some");
         browser.click("dialog .ticks label", "risk-3");
-        browser.see("#matching", "1 of 10 connected applications gets it");
+        browser.see("#matching", "1 of 10 connected instances matches");
         browser.fill("dialog input[name=author]", "Ann");
         browser.press(Keys.ENTER);
-        browser.see("#arriving", "1 of 1 application has it");
+        browser.see("#arriving", "1 of 1 instance has it");
         browser.click("#arriving button.primary", "Publish to all");
         browser.click("dialog form button[type=submit]", "Publish to all");
-        browser.see("#panel-delivery", "10 of 10 applications have 250");
+        browser.see("#panel-delivery", "10 of 10 instances have 250");
         browser.click("#tab-history");
         browser.see(".versions", "100 → 250");
         browser.see(".versions", "Ben · “as agreed”");
@@ -70,8 +70,8 @@ class WholeJobIT extends WithBrowser {
             var waiting = client.lock("reports/nightly")
                     .acquireAsync(AcquireOptions.waitForever().withOwnerInfo("nightly-job"));
             find("nightly-job", "Locks", "reports/nightly");
-            browser.see("#told", "1 waits");
-            browser.click("td button[aria-label^='Take away']");
+            browser.see("#told", "1 waiting");
+            browser.click("td button[aria-label^='Force release']");
             browser.fill("dialog input[name=reason]", "its host is gone");
             browser.press(Keys.ENTER);
             Waiting.get(lease.lost());
