@@ -1,7 +1,7 @@
 # An image of one server. Build it in the unpacked archive: docker build -t latchkey .
 ARG BASE=eclipse-temurin:25-jre
 FROM ${BASE}
-# Not the whole directory: who has tried a server here has its data in it, with the administrator's key.
+# Copy only these directories, because a server that was started here leaves its data and admin key behind.
 COPY LICENSE NOTICE /opt/latchkey/
 COPY licenses /opt/latchkey/licenses/
 COPY bin /opt/latchkey/bin/

@@ -1,4 +1,4 @@
-# Two of three are a quorum, three of five: drained nodes take one server at a time.
+# Evict at most one server at a time, so that the cluster keeps its quorum while nodes are drained.
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:

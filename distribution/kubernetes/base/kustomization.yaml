@@ -1,4 +1,4 @@
-# One server. Take ../one or ../three, not this.
+# Shared base. Apply ../one or ../three instead.
 resources:
   - services.yaml
   - statefulset.yaml

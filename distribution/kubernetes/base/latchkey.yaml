@@ -1,4 +1,4 @@
-# What all servers have in common; 'id' and 'peers.servers' are in statefulset.yaml. A change restarts one server after the other.
+# Settings shared by all servers; 'id' and 'peers.servers' are in statefulset.yaml. A change triggers a rolling restart.
 data:
   dir: /var/lib/latchkey/data
 client:
@@ -6,7 +6,7 @@ client:
   # Many clients may come from one node's address.
   maxPerAddress: 0
 http:
-  # The pod itself: 'kubectl exec' and 'kubectl port-forward' reach it. ../http lets others in.
+  # Loopback only, for 'kubectl exec' and 'kubectl port-forward'. Apply ../http to expose it.
   address: 127.0.0.1
   healthPort: 8081
 peers:

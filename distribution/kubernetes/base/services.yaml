@@ -9,7 +9,7 @@ spec:
   ports:
     - {name: client, port: 2181, targetPort: client}
 ---
-# For the servers: gives each a name, latchkey-1.latchkey-servers, also before it is ready, since it gets ready by finding the others.
+# Peer DNS names such as latchkey-1.latchkey-servers. They resolve before a pod is ready, because readiness needs a quorum.
 apiVersion: v1
 kind: Service
 metadata:

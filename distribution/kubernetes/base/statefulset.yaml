@@ -8,7 +8,7 @@ spec:
   replicas: 1
   # Pods are numbered as servers are: latchkey-1 is server 1.
   ordinals: {start: 1}
-  # All at once, since the first gets ready only when it has found others. Updates still take one after the other.
+  # Start pods in parallel, because none is ready without a quorum. Updates still proceed one pod at a time.
   podManagementPolicy: Parallel
   selector:
     matchLabels: {app: latchkey}
@@ -44,7 +44,7 @@ spec:
                 fieldRef: {fieldPath: "metadata.labels['apps.kubernetes.io/pod-index']"}
             - name: FIRST_SERVERS
               value: 1=latchkey-1.latchkey-servers:2888
-            # The first ones, and this one, which may have been added later.
+            # The initial members and this server, which may have been added later.
             - name: LATCHKEY_PEERS_SERVERS
               value: $(FIRST_SERVERS),$(LATCHKEY_ID)=latchkey-$(LATCHKEY_ID).latchkey-servers:2888
             - name: LATCHKEY_JAVA_OPTS

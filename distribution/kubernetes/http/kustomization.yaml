@@ -1,4 +1,4 @@
-# HTTP API and admin UI for others than the pods, at latchkey:8080. Needs ../tls, and a first user: without one servers do not start.
+# Exposes the HTTP API and admin UI at latchkey:8080. Requires ../tls and an existing user; otherwise servers do not start.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 patches:

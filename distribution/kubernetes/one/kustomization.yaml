@@ -1,3 +1,3 @@
-# One server, which can grow.
+# One server. More can be added later.
 resources:
   - ../base

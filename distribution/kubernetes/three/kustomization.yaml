@@ -1,4 +1,4 @@
-# Three servers, of which any may fail.
+# Three servers, which tolerate one failure.
 resources:
   - ../base
 replicas:

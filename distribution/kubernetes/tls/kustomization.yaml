@@ -26,7 +26,7 @@ patches:
                   - {name: LATCHKEY_PEERS_TLS_KEY, value: /etc/latchkey/tls/tls.key}
                   - {name: LATCHKEY_PEERS_TLS_AUTHORITY, value: /etc/latchkey/tls/ca.crt}
                   - {name: LATCHKEY_CLIENT_TLS_PORT, value: "2281"}
-                  # for clients by TLS alone: {name: LATCHKEY_CLIENT_PORT, value: none}
+                  # to accept only TLS clients: {name: LATCHKEY_CLIENT_PORT, value: none}
                   - {name: LATCHKEY_HTTP_TLS_CERTIFICATE, value: /etc/latchkey/tls/tls.crt}
                   - {name: LATCHKEY_HTTP_TLS_KEY, value: /etc/latchkey/tls/tls.key}
                   # for commands that are run in the pod

@@ -157,7 +157,7 @@ public final class Main {
             if (why.contains("Broken pipe")) {
                 return code == 0 ? BROKEN_PIPE : code;
             }
-            err.println("latchkey: the result could not be written to standard output: " + why);
+            err.println("latchkey: cannot write to standard output: " + why);
             err.flush();
             return code == 0 ? FAILED : code;
         }

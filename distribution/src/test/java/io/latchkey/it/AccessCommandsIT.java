@@ -50,10 +50,10 @@ class AccessCommandsIT {
                 """.formatted(
                         dir.resolve("data"), tls, authority, http, store, STORE_PASSWORD, authority));
         server = Program.latchkey(dir.resolve("node.log"), List.of("server", "--config", config.toString()));
-        server.awaitSaid("is open for clients");
+        server.awaitSaid("is accepting clients");
         // the first, by the key that the command finds itself
         Ended first = Ended.alone(dir, asked("users", "add", "ann", "--role", "admin", "--password-file", password));
-        assertThat(first.said()).contains("made ann, who is admin", "latchkey login --api " + api);
+        assertThat(first.said()).contains("created user ann with roles: admin", "latchkey login --api " + api);
         assertThat(first.exitCode()).isZero();
         assertThat(ann("roles", "set", "locker", "lock orders/", "read lock:orders/"))
                 .startsWith("0 locker allows");
@@ -144,11 +144,11 @@ class AccessCommandsIT {
                 .isEqualTo(Set.of(PosixFilePermission.OWNER_READ, PosixFilePermission.OWNER_WRITE));
         assertThat(run(List.of("restore", file.toString(), "--data-dir", dir + "/restored")))
                 .startsWith("0 ")
-                .contains("revoked since", "latchkey server --data-dir " + dir + "/restored");
+                .contains("revoked later", "latchkey server --data-dir " + dir + "/restored");
         assertThat(run(List.of("backup", dir + "/again.backup", "--data-dir", dir + "/restored")))
                 .startsWith("0 ")
                 .contains("as of transaction 0x1000100000001"); // epoch 65537
-        assertThat(ann("backup", password)).startsWith("1 ").contains("is no backup");
+        assertThat(ann("backup", password)).startsWith("1 ").contains("is not a backup");
 
         Path folder = Files.createDirectory(dir.resolve("backups"));
         Path old = Files.createFile(folder.resolve("latchkey-20200101T000000Z.backup"));
@@ -212,7 +212,9 @@ class AccessCommandsIT {
                 assertThat(ended.said()).contains("held orders/17");
             } else {
                 assertThat(ended.exitCode()).as(ended.said()).isEqualTo(6);
-                assertThat(ended.said()).contains("your roles do not allow it").doesNotContain("held");
+                assertThat(ended.said())
+                        .contains("your roles do not permit this")
+                        .doesNotContain("held");
             }
         }
     }
@@ -241,12 +243,12 @@ class AccessCommandsIT {
 
         assertThat(run(asked("ls", "--cert", authority)))
                 .startsWith("1 ")
-                .contains(authority + " has no private key, but a certificate");
+                .contains(authority + " must contain a private key, but contains a certificate");
         assertThat(run(asked("ls", "--cert", password))).startsWith("1 ").contains(password + " can't be read");
         assertThat(run(asked("ls", "--cert", dir.resolve("absent"))))
                 .startsWith("1 ")
-                .contains("there is no such file");
-        assertThat(run(asked("ls", "--key", key))).startsWith("2 ").contains("give that by --cert FILE");
+                .contains("file not found");
+        assertThat(run(asked("ls", "--key", key))).startsWith("2 ").contains("requires --cert FILE");
     }
 
     /** As {@code tokens create} prints it, with its id behind {@code lk_}. */
@@ -298,10 +300,10 @@ class AccessCommandsIT {
         String id = Files.readString(tokenOf("pam")).substring(3, 11);
         assertThat(ann("users", "add", "pam-adm", "--role", "viewer", "--password-file", password))
                 .startsWith("0 ");
-        assertThat(ann("users", "set", "pam-adm", "--same-as", "pam")).contains("the same person as pam");
+        assertThat(ann("users", "set", "pam-adm", "--same-as", "pam")).contains("same person as pam");
         assertThat(ann("users", "sign-out", "pam", "--disable"))
                 .startsWith("1 ")
-                .contains("sign out pam, and pam-adm too?", "nothing was changed");
+                .contains("sign out pam and the linked accounts pam-adm?", "nothing was changed");
         assertThat(ann("users", "sign-out", "pam", "--disable", "--yes"))
                 .startsWith("0 signed out pam and pam-adm, now disabled")
                 .contains(id + " (shop)", "latchkey tokens revoke ID");
@@ -313,7 +315,7 @@ class AccessCommandsIT {
                 .startsWith("0 ")
                 .contains("old-device")
                 .doesNotContain(id);
-        assertThat(ann("tokens", "list", "--unused", "1h")).startsWith("2 ").contains("one day or more");
+        assertThat(ann("tokens", "list", "--unused", "1h")).startsWith("2 ").contains("at least 1d");
         assertThat(ann("users", "remove", "pam", "--with-tokens")).startsWith("0 ");
         assertThat(ann("users", "remove", "pam-adm")).startsWith("0 ");
     }
@@ -322,9 +324,9 @@ class AccessCommandsIT {
     void a_token_that_would_outlive_its_maker_is_refused_with_what_works() throws IOException {
         Path token = tokenOf("ann", "--expires", "12h");
         List<String> create = asked("tokens", "create", "more", "--role", "viewer", "--token-file", token);
-        assertThat(run(create)).startsWith("0 ").contains("it ends then because the token");
+        assertThat(run(create)).startsWith("0 ").contains("the lifetime is limited by the token");
         create.addAll(List.of("--expires", "90d"));
-        assertThat(run(create)).startsWith("4 ").contains("give --expires 11h or less");
+        assertThat(run(create)).startsWith("4 ").contains("use --expires 11h or less");
     }
 
     @Test

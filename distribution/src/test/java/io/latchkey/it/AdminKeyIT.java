@@ -30,8 +30,8 @@ class AdminKeyIT {
             String[] release = {"locks", "a", "--force-release", "--reason", "its host is gone", "--yes"};
             String[] add = {"members", "add", "7=127.0.0.1:1", "--observer"};
             for (String[] command : List.of(release, add)) {
-                refused(cluster, "this takes the administrator's key", command);
-                refused(cluster, "that is not the administrator's key", with(command, "--admin-key-file", wrong));
+                refused(cluster, "requires the admin key", command);
+                refused(cluster, "invalid admin key", with(command, "--admin-key-file", wrong));
             }
             assertThat(holder.running()).isTrue();
             for (String[] command : List.of(release, add)) {
@@ -40,7 +40,7 @@ class AdminKeyIT {
             }
             assertThat(holder.awaitEnd()).isEqualTo(7);
             assertThat(Files.readString(dir.resolve("node-1.log")))
-                    .contains("has sent a wrong administrator's key")
+                    .contains("invalid admin key from")
                     .doesNotContain("sesame", "barley");
         }
     }
@@ -51,9 +51,9 @@ class AdminKeyIT {
         try (Cluster cluster = Cluster.started(dir, 1)) {
             Path file = cluster.dataDir(1).resolve("admin.key");
             Path elsewhere = Files.move(file, dir.resolve("elsewhere"));
-            refused(cluster, "this takes the administrator's key, which is in " + file, add);
+            refused(cluster, "requires the admin key (stored in " + file, add);
             Files.writeString(file, "another secret\n");
-            refused(cluster, "this takes the administrator's key, which is in " + file, add);
+            refused(cluster, "requires the admin key (stored in " + file, add);
             Files.move(elsewhere, file, StandardCopyOption.REPLACE_EXISTING);
             assertThat(run(cluster, add)).startsWith("0 ");
         }

@@ -109,7 +109,7 @@ class ArchiveIT {
         int clients = Ports.free();
         try (Program server =
                 latchkey("server", "--data-dir", home.resolve("data"), "--client-port", clients, "--http-port", http)) {
-            server.awaitSaid("is open");
+            server.awaitSaid("is accepting clients");
             String api = "localhost:" + http;
             end(latchkey("put", "app/greeting", "hello", "--api", api));
             assertThat(end(latchkey("get", "app/greeting", "--api", api))).isEqualTo("hello\n");
@@ -140,7 +140,7 @@ class ArchiveIT {
         List<String> command = List.of(program().toString(), "--version");
         try (Program program = Program.start(dir.resolve("gone"), command, Map.of("JAVA_HOME", "/opt/gone"))) {
             assertThat(program.awaitEnd()).isEqualTo(1);
-            assertThat(program.said()).contains("there is no /opt/gone/bin/java", "JAVA_HOME");
+            assertThat(program.said()).contains("/opt/gone/bin/java not found", "JAVA_HOME");
         }
     }
 

@@ -56,7 +56,7 @@ class AuditFileIT {
                         "10000",
                         "--http-audit-file",
                         file.toString()));
-        server.awaitSaid("is open for clients");
+        server.awaitSaid("is accepting clients");
         return server;
     }
 

@@ -96,7 +96,7 @@ class ChangeOfLeaderIT {
                 int before = cluster.leader();
                 int next = 1 + before % 3;
                 String told = members.latchkey(before, "leader", "transfer", "--to", Integer.toString(next));
-                assertThat(told).startsWith("server " + next + " leads, epoch ");
+                assertThat(told).startsWith("server " + next + " is the leader, epoch ");
                 assertThat(epoch(told)).isGreaterThan(epoch);
                 epoch = epoch(told);
                 assertThat(cluster.leader()).isEqualTo(next);

@@ -88,7 +88,7 @@ class CommandsIT {
         assertThat(shell.here("put", "tpyo/greeting", "hello").exitCode()).isZero();
         assertThat(shell.here("rm", "tpyo")).satisfies(refused -> {
             assertThat(refused.exitCode()).isEqualTo(4);
-            assertThat(refused.said()).contains("still has the key 'greeting'");
+            assertThat(refused.said()).contains("contains key 'greeting'");
         });
         assertThat(shell.here("rm", "tpyo/greeting").exitCode()).isZero();
         assertThat(shell.here("rm", "tpyo", "--if-version", "1").exitCode()).isEqualTo(2);
@@ -115,7 +115,7 @@ class CommandsIT {
         assertThat(shell.here("history", "it/binary", "--version", "9").said())
                 .contains("does not exist", "latchkey history it/binary");
         assertThat(shell.here("get", "none/at/all").said())
-                .contains("there is no namespace 'none'", "latchkey ls")
+                .contains("namespace 'none' not found", "latchkey ls")
                 .doesNotContain("/api/");
     }
 
@@ -123,7 +123,7 @@ class CommandsIT {
     void watch_shows_changes_as_they_come_and_goes_on_after_a_restart() throws Exception {
         assertThat(shell.here("put", "watched/seed", "0").exitCode()).isZero();
         try (Program watch = shell.begin("watch", "watched")) {
-            watch.awaitSaid("waiting for changes of watched, until Ctrl-C");
+            watch.awaitSaid("watching watched; press Ctrl-C to stop");
             shell.here("put", "watched/now", "1");
             watch.awaitSaid("watched/now");
             cluster.kill(IntStream.of(1));
@@ -139,7 +139,7 @@ class CommandsIT {
     void sync_says_what_it_waits_for() throws Exception {
         try (Program sync =
                 shell.begin("sync", "followed", dir.resolve("followed").toString())) {
-            sync.awaitSaid("there is nothing at followed yet; waiting for changes, until Ctrl-C");
+            sync.awaitSaid("followed has no keys yet; watching for changes, press Ctrl-C to stop");
             shell.here("put", "followed/site.conf", "1");
             sync.awaitSaid("site.conf");
         }
@@ -150,7 +150,7 @@ class CommandsIT {
         assertThat(shell.here("put", "unread/a", "0").exitCode()).isZero();
         try (Program full = shell.within("\"$@\" >/dev/full; echo code=$?", "get", "unread/a")) {
             full.awaitSaid("code=1");
-            assertThat(full.said()).contains("the result could not be written to standard output: ");
+            assertThat(full.said()).contains("cannot write to standard output: ");
         }
         try (Program closed = shell.within("{ \"$@\"; echo code=$? >&2; } | head -n 1", "watch", "unread")) {
             Waiting.until("it hears that nobody reads any more", closed::said, () -> {
@@ -187,11 +187,11 @@ class CommandsIT {
     @Test
     void locks_shows_holders_and_queues_and_follows_them() throws Exception {
         assertThat(shell.here("locks", "it/nobody"))
-                .isEqualTo(new Ended(0, "'it/nobody' is free: nobody holds it or waits for it\n"));
+                .isEqualTo(new Ended(0, "'it/nobody' is free: it has no holder and no waiters\n"));
         try (Program watch = shell.begin("locks", "it/seen", "--watch")) {
             watch.awaitSaid("'it/seen' is free");
             followHolderAndWaiter(watch);
-            Waiting.until("it sees the end", watch::said, () -> watch.said().endsWith("or waits for it\n"));
+            Waiting.until("it sees the end", watch::said, () -> watch.said().endsWith("and no waiters\n"));
         }
     }
 
@@ -216,7 +216,7 @@ class CommandsIT {
 
     @Test
     void locks_tells_of_deadlocks() throws Exception {
-        assertThat(shell.here("locks", "--deadlocks")).isEqualTo(new Ended(0, "no deadlock\n"));
+        assertThat(shell.here("locks", "--deadlocks")).isEqualTo(new Ended(0, "no deadlocks\n"));
         try (LockClient one = Patient.lockClient(cluster.server(1));
                 LockClient two = Patient.lockClient(cluster.server(1));
                 LockLease first = one.lock("it/x").acquire();
@@ -230,7 +230,7 @@ class CommandsIT {
                         && said.get().contains(" holds it/y and waits for it/x");
             });
             assertThat(shell.here("locks").said()).contains("1 possible deadlock");
-            assertThat(shell.here("status").said()).contains("node 1 needs attention: possible deadlock: ");
+            assertThat(shell.here("status").said()).contains("WARNING: server 1: possible deadlock: ");
             first.ensureValid();
             second.ensureValid();
         }
@@ -286,7 +286,7 @@ class CommandsIT {
                     "--yes");
             assertThat(forced).satisfies(ended -> {
                 assertThat(ended.exitCode()).isZero();
-                assertThat(ended.said()).contains("it/forced taken away from");
+                assertThat(ended.said()).contains("force-released it/forced");
             });
             assertThat(holder.awaitEnd()).isEqualTo(7);
             assertThat(holder.said()).contains("LOST the lock it/forced (ENTRY_REMOVED)");

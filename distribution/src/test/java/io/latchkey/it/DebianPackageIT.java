@@ -44,7 +44,7 @@ class DebianPackageIT {
             assertThat(exitCode).as(script.said()).isZero();
             assertThat(script.said().lines())
                     .contains(
-                            "the configuration of server 1 is right",
+                            "the configuration of server 1 is valid",
                             "/var/lib/latchkey: latchkey 700",
                             "/var/log/latchkey: latchkey 750",
                             "/var/log/latchkey/audit.json: latchkey 640",

@@ -27,7 +27,7 @@ class DevIT {
     /** Each node takes one port from the first on. */
     private static final int NODES_MAX = 3;
 
-    private static final String READY = "Three things to try";
+    private static final String READY = "Try these in another terminal";
     /** What is said of a thread that a busy machine lets wait. */
     private static final String WAITED = "VertxException: Thread blocked";
 
@@ -62,7 +62,7 @@ class DevIT {
             dev.awaitSaid(READY);
             assertThat(dev.said())
                     .contains(server(), "http://localhost:" + httpPort, "apollo.meta=" + apollo)
-                    .contains("other data, not used now: " + other + "; to use it: latchkey dev --nodes 3");
+                    .contains("unused data: " + other + "; to use it: latchkey dev --nodes 3");
             try (ZooKeeper client = Stock.connect(server())) {
                 client.create(
                         "/kept", "here".getBytes(StandardCharsets.UTF_8), Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);

@@ -44,10 +44,10 @@ class FencingSamplesIT {
     @Test
     void a_frozen_holder_that_lost_its_lock_is_refused_by_the_database() throws Exception {
         try (Program sample = sample("fence", "fence", "--session", "8")) {
-            sample.awaitSaid("Anna has checked: it holds the lock");
+            sample.awaitSaid("worker-1 has checked that it holds the lock");
             sample.awaitSaid("Ben has written");
-            sample.awaitSaid("Anna was refused");
-            sample.awaitSaid("the account has 70, last written by Ben");
+            sample.awaitSaid("worker-1 was rejected");
+            sample.awaitSaid("the balance is 70, last written by worker-2");
             assertThat(sample.awaitEnd()).isZero();
         }
     }
@@ -57,7 +57,7 @@ class FencingSamplesIT {
         try (Program sample = sample("guard", "guard", "--seconds", "6")) {
             sample.awaitSaid("written: step 1");
             sample.awaitSaid("LOST: MAX_HOLD");
-            sample.awaitSaid("REFUSED by the servers");
+            sample.awaitSaid("REJECTED by the server");
             assertThat(sample.awaitEnd()).isZero();
         }
     }
@@ -72,10 +72,10 @@ class FencingSamplesIT {
     @Test
     void curl_alone_holds_a_lock() throws Exception {
         try (Program first = shell("curl-1", "it/curl", "3", cluster.api(1))) {
-            first.awaitSaid("I hold it. Fencing token: ");
+            first.awaitSaid("lock acquired. Fencing token: ");
             try (Program second = shell("curl-2", "it/curl", "0", "http://127.0.0.1:" + Ports.free(), cluster.api(1))) {
-                second.awaitSaid("asking for lock");
-                second.awaitSaid("I hold it");
+                second.awaitSaid("acquiring lock");
+                second.awaitSaid("lock acquired");
                 assertThat(first.awaitEnd()).isZero();
                 assertThat(first.said()).contains("released: true");
                 assertThat(second.awaitEnd()).isZero();
@@ -86,7 +86,7 @@ class FencingSamplesIT {
     @Test
     void curl_alone_sees_that_its_lock_was_taken_away() throws Exception {
         try (Program holder = shell("curl-3", "it/taken", LONG, cluster.api(1))) {
-            holder.awaitSaid("I hold it. Fencing token: ");
+            holder.awaitSaid("lock acquired. Fencing token: ");
             String queue = "/locks/it/taken";
             Stock.remove(
                     cluster.server(1),

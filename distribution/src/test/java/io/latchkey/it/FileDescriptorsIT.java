@@ -61,7 +61,7 @@ class FileDescriptorsIT {
     void it_refuses_clients_goes_on_to_write_and_says_so() throws Exception {
         List<Socket> crowd = new ArrayList<>();
         try (Program server = start()) {
-            server.awaitSaid("is open for clients");
+            server.awaitSaid("is accepting clients");
             try (ZooKeeper client = Stock.connect("127.0.0.1:" + clientPort)) {
                 crowd(crowd);
                 Waiting.until("whoever asks is told", server::said, () -> {
@@ -69,7 +69,7 @@ class FileDescriptorsIT {
                     client.create("/one", new byte[100_000], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT_SEQUENTIAL);
                     return health().contains("of " + LIMIT + " file descriptors are in use");
                 });
-                assertThat(server.said()).contains("new connections are refused");
+                assertThat(server.said()).contains("new connections are rejected");
             }
             for (Socket socket : crowd) {
                 socket.close();

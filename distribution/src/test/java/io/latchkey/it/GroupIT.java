@@ -79,15 +79,15 @@ class GroupIT {
                 "--session",
                 String.valueOf(session.toSeconds()));
         members.add(member);
-        member.awaitSaid("I am in, as ");
+        member.awaitSaid("joined as ");
         return member;
     }
 
     private static String id(Program member) {
         return member.said()
                 .lines()
-                .filter(line -> line.startsWith("I am in, as "))
-                .map(line -> line.substring("I am in, as ".length()))
+                .filter(line -> line.startsWith("joined as "))
+                .map(line -> line.substring("joined as ".length()))
                 .findFirst()
                 .orElseThrow();
     }

@@ -112,7 +112,7 @@ class HoldingCommandsIT {
         cluster.kill(IntStream.of(1));
         try (Program early = shell.begin(
                 "lock", "it/early", "--timeout", "5m", "--", "sh", "-c", "echo token=$LATCHKEY_FENCING_TOKEN")) {
-            early.awaitSaid("no server of");
+            early.awaitSaid("cannot open a session on");
             cluster.startMissing();
             early.awaitSaid("token=");
             assertThat(early.awaitEnd()).isZero();
@@ -161,7 +161,7 @@ class HoldingCommandsIT {
     @Test
     void elect_runs_a_command_with_an_epoch_while_it_leads_and_the_next_follows_at_once() throws Exception {
         try (Program observer = shell.begin("elect", "it/boss", "--observe")) {
-            observer.awaitSaid("nobody leads it/boss");
+            observer.awaitSaid("it/boss has no leader");
             long firstEpoch;
             try (Program first = shell.begin(
                     "elect", "it/boss", "--", "sh", "-c", "echo epoch=$LATCHKEY_EPOCH; " + Shell.UNTIL_ENDED)) {
@@ -218,7 +218,7 @@ class HoldingCommandsIT {
     void elect_tells_who_leads_and_each_change() throws Exception {
         try (Program observer = shell.begin("elect", "it/seen", "--observe");
                 LockClient client = Patient.lockClient(cluster.server(1))) {
-            observer.awaitSaid("nobody leads it/seen");
+            observer.awaitSaid("it/seen has no leader");
             for (int term = 1; term <= 2; term++) {
                 try (LeaderElection election = client.election("it/seen")) {
                     Leadership leads = Waiting.get(election.campaign());
@@ -228,7 +228,7 @@ class HoldingCommandsIT {
                 Waiting.until(
                         "its end is told",
                         observer::said,
-                        () -> observer.said().split("nobody leads", -1).length == terms + 2);
+                        () -> observer.said().split("has no leader", -1).length == terms + 2);
             }
         }
     }

@@ -51,7 +51,9 @@ class ImageIT {
                 Files.createDirectory(dir.resolve("copy")).toString());
         try (Program server = Program.start(dir.resolve("output"), command, environment)) {
             Waiting.until(
-                    "it serves or ends", server::said, () -> server.said().contains("is open") || !server.running());
+                    "it serves or ends",
+                    server::said,
+                    () -> server.said().contains("is accepting clients") || !server.running());
             assumeTrue(server.running() || server.awaitEnd() != NO_COPY, "no copy of this machine can be made");
             server.awaitSaid("data in /var/lib/latchkey/data");
             try (ZooKeeper client = Stock.connect("127.0.0.1:" + port)) {

@@ -101,16 +101,16 @@ class MovingHostsIT {
             start(server, "10.99.1." + server);
         }
         for (int server = 1; server <= SERVERS; server++) {
-            servers[server].awaitSaid("clients are served");
-            servers[server].awaitSaid("is open for clients");
+            servers[server].awaitSaid("is serving clients");
+            servers[server].awaitSaid("is accepting clients");
         }
         latchkey(1, "put", "app/greeting", "hello");
         for (int server = SERVERS; server >= 1; server--) {
             servers[server].terminate();
             servers[server].awaitEnd();
             start(server, "10.99.2." + server);
-            servers[server].awaitSaid("clients are served");
-            servers[server].awaitSaid("is open for clients");
+            servers[server].awaitSaid("is serving clients");
+            servers[server].awaitSaid("is accepting clients");
         }
         assertThat(latchkey(2, "get", "app/greeting")).isEqualTo("hello\n");
     }

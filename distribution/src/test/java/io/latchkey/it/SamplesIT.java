@@ -57,11 +57,11 @@ class SamplesIT {
         DLock door = client.lock("samples/door");
         LockLease first = door.acquire();
         try (Program sample = sample("lock", "lock", "--seconds", "1")) {
-            sample.awaitSaid("asking for lock");
+            sample.awaitSaid("acquiring lock");
             Waiting.until("it waits", () -> door.inspect().size() == 2);
-            assertThat(sample.said()).doesNotContain("I hold it");
+            assertThat(sample.said()).doesNotContain("lock acquired");
             first.close();
-            sample.awaitSaid("I hold it. Fencing token: 0x");
+            sample.awaitSaid("lock acquired. Fencing token: 0x");
             door.acquire().close();
             sample.awaitSaid("released.");
             assertThat(sample.awaitEnd()).isZero();
@@ -80,8 +80,8 @@ class SamplesIT {
                     assertThat(steps.said()).doesNotContain("WRITING");
                     first.close();
                     second.interrupt();
-                    steps.awaitSaid("WRITING, alone. Fencing token: 0x");
-                    steps.awaitSaid("READING what I wrote"); // not behind the writer, who would write for long
+                    steps.awaitSaid("WRITING with an exclusive lock. Fencing token: 0x");
+                    steps.awaitSaid("READING after the downgrade"); // not behind the writer, who would write for long
                     assertThat(steps.awaitEnd()).isZero();
                     writer.awaitSaid("WRITING");
                 }
@@ -102,9 +102,9 @@ class SamplesIT {
         try (Program sample = sample("multi", "multilock", "it/9", "it/7", "--seconds", LONG)) {
             awaitQueued("it/7", 2);
             awaitQueued("it/9", 2);
-            assertThat(sample.said()).doesNotContain("I hold all");
+            assertThat(sample.said()).doesNotContain("all locks acquired");
             first.close();
-            sample.awaitSaid("I hold all");
+            sample.awaitSaid("all locks acquired");
             assertThat(both.tryAcquire()).isEmpty();
             sample.interrupt();
             sample.awaitSaid("the session is closed");
@@ -123,10 +123,10 @@ class SamplesIT {
                 LockLease second = pool.acquire();
                 Program third = sample("permit", "semaphore", "--seconds", "1")) {
             third.awaitSaid("of 2 permits");
-            assertThat(third.said()).doesNotContain("I hold a permit");
+            assertThat(third.said()).doesNotContain("permit acquired");
             first.close();
-            third.awaitSaid("I hold a permit");
-            third.awaitSaid("given back.");
+            third.awaitSaid("permit acquired");
+            third.awaitSaid("permit released.");
             assertThat(third.awaitEnd()).isZero();
             second.ensureValid();
         }
@@ -157,14 +157,14 @@ class SamplesIT {
     @Test
     void a_latch_opens_when_all_are_done() throws Exception {
         try (Program waiter = sample("latch", "latch", "wait", "--count", "2", "--seconds", LONG)) {
-            waiter.awaitSaid("waiting for 2, as I have set it");
+            waiter.awaitSaid("waiting for 2 (count set by this process)");
             try (Program done = sample("done", "latch", "done")) {
                 assertThat(done.awaitEnd()).isZero();
                 assertThat(done.said()).contains("counted; 1 to go");
             }
             assertThat(waiter.said()).doesNotContain("OPEN");
             assertThat(client.latch("samples/ready").countDown()).isZero();
-            waiter.awaitSaid("OPEN: all are done.");
+            waiter.awaitSaid("OPEN: the count has reached zero.");
             assertThat(waiter.awaitEnd()).isZero();
         }
     }
@@ -189,15 +189,15 @@ class SamplesIT {
     @Test
     void members_of_a_double_barrier_begin_and_end_together() throws Exception {
         try (Program first = sample("shift", "double-barrier", "--seconds", "0", "--wait", LONG)) {
-            first.awaitSaid("waiting until 2 are there");
+            first.awaitSaid("waiting for 2 members");
             assertThat(first.said()).doesNotContain("IN:");
             Attendance second = client.doubleBarrier("samples/shift", 2)
                     .enter(Waiting.DEADLINE)
                     .orElseThrow();
-            first.awaitSaid("done; leaving");
+            first.awaitSaid("done; waiting");
             assertThat(first.said()).contains("IN:").doesNotContain("OUT:");
             assertThat(second.leave(Waiting.DEADLINE)).isTrue();
-            first.awaitSaid("OUT: all are done.");
+            first.awaitSaid("LEFT: all members have finished.");
             assertThat(first.awaitEnd()).isZero();
         }
     }
@@ -206,7 +206,7 @@ class SamplesIT {
     void members_of_a_group_see_each_other_come_and_go() throws Exception {
         Membership ben = client.group("samples/workers").join("Ben".getBytes(StandardCharsets.UTF_8));
         try (Program anna = sample("anna", "group", "--as", "Anna")) {
-            anna.awaitSaid("I am in, as ");
+            anna.awaitSaid("joined as ");
             anna.awaitSaid("  Anna");
             anna.awaitSaid("  Ben");
             ben.close();
@@ -245,7 +245,7 @@ class SamplesIT {
                     LeaderElection third = client.election("samples/captain")) {
                 second.awaitSaid("waiting to be elected");
                 first.close();
-                second.awaitSaid("I LEAD, epoch");
+                second.awaitSaid("ELECTED, epoch");
                 var next = third.campaign();
                 second.terminate();
                 Waiting.get(next);

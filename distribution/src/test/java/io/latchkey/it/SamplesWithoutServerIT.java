@@ -38,7 +38,7 @@ class SamplesWithoutServerIT {
         cluster.startAll();
         // one after another: each has some seconds to find the server, also on a busy machine
         Program writer = brief("WRITING", "rwlock", "write", "--seconds", LONG);
-        Program multi = brief("I hold all", "multilock", "--seconds", LONG);
+        Program multi = brief("all locks acquired", "multilock", "--seconds", LONG);
         Program shift = brief("IN:", "double-barrier", "--members", "1", "--seconds", LONG);
         Program counter = brief("my number: 2", "counter", "--seconds", LONG);
         Program latch = brief("waiting for 1", "latch", "wait", "--count", "1", "--seconds", LONG);
@@ -49,7 +49,7 @@ class SamplesWithoutServerIT {
         writer.awaitSaid("LOST: SESSION_EXPIRED");
         multi.awaitSaid("LOST: SESSION_EXPIRED");
         shift.awaitSaid("LOST: SESSION_EXPIRED");
-        worker.awaitSaid("no server tells whether it is open");
+        worker.awaitSaid("no server is reachable");
         member.awaitSaid("I am REJOINING");
         assertThat(writer.awaitEnd()).isEqualTo(1);
         assertThat(multi.awaitEnd()).isEqualTo(1);
@@ -66,8 +66,8 @@ class SamplesWithoutServerIT {
         Waiting.until(
                 "it works again", worker::said, () -> said(worker, "step ").size() > worked);
         assertThat(said(counter, "my number: ")).doesNotHaveDuplicates();
-        brief("it is OPEN", "latch", "done");
-        latch.awaitSaid("OPEN: all are done.");
+        brief("the latch is OPEN", "latch", "done");
+        latch.awaitSaid("OPEN: the count has reached zero.");
     }
 
     private static List<String> said(Program program, String words) {

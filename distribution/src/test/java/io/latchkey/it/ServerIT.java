@@ -50,9 +50,10 @@ class ServerIT {
                 String.valueOf(Integer.MAX_VALUE));
         try (Program server = Program.latchkey(dir.resolve("rehearsal.log"), arguments)) {
             assertThat(server.awaitEnd()).isZero();
-            assertThat(server.said()).contains("server 1 of [1] is open");
+            assertThat(server.said()).contains("server 1 of [1] is accepting");
             for (int node = 1; node <= 3; node++) {
-                assertThat(server.said()).containsPattern("server " + node + " [^,]+, in epoch 2: clients are served");
+                assertThat(server.said())
+                        .containsPattern("server " + node + " [^,]+ in epoch 2 and is serving clients");
                 assertThat(data.resolve("rehearsal/node-" + node + "/snapshots"))
                         .isNotEmptyDirectory();
             }

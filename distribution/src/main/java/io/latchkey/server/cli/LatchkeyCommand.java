@@ -82,15 +82,15 @@ import picocli.CommandLine.UnmatchedArgumentException;
         mixinStandardHelpOptions = true,
         versionProvider = LatchkeyCommand.Version.class,
         synopsisSubcommandLabel = "COMMAND",
-        description = "Distributed locks and live configuration; speaks ZooKeeper's client protocol.",
+        description = "Distributed lock service and configuration center, compatible with ZooKeeper clients.",
         footerHeading = "%nExamples:%n",
         footer = {
-            "  latchkey dev --nodes 3                       three nodes on this machine",
-            "  latchkey server --config latchkey.yaml       one node in the foreground",
+            "  latchkey dev --nodes 3                       start a local three-server cluster",
+            "  latchkey server --config latchkey.yaml       run one server in the foreground",
             "  latchkey put app/greeting hello              publish a configuration value",
             "  latchkey lock nightly-job -- ./backup.sh     run a command under a lock",
             "",
-            "'latchkey COMMAND --help' tells more of each. " + ExitCode.HELP
+            "Run 'latchkey COMMAND --help' for details. " + ExitCode.HELP
         })
 public final class LatchkeyCommand implements ClientCommand.Program {
     private static final String COMPLETION = "completion";
@@ -114,7 +114,12 @@ public final class LatchkeyCommand implements ClientCommand.Program {
      */
     public static CommandLine commandLine(ProcessContext context, String... args) {
         CommandLine root = new CommandLine(new LatchkeyCommand(context));
-        Map<String, Supplier<Object>> commands = commands();
+        Map<String, Supplier<Object>> commands = new LinkedHashMap<>();
+        Map<String, Set<String>> headings = new LinkedHashMap<>();
+        groups().forEach((heading, group) -> {
+            commands.putAll(group);
+            headings.put(heading, group.keySet());
+        });
         Supplier<Object> only = args.length == 0 || args[0].equals(COMPLETION) ? null : commands.get(args[0]);
         if (only != null) {
             root.addSubcommand(only.get());
@@ -122,6 +127,7 @@ public final class LatchkeyCommand implements ClientCommand.Program {
             commands.values().forEach(command -> root.addSubcommand(command.get()));
         }
         root.getSubcommands().values().forEach(LatchkeyCommand::addExitCodes);
+        HelpLayout.install(root, headings);
         root.setExpandAtFiles(false); // a word that begins with @ stays as it was typed
         root.setCaseInsensitiveEnumValuesAllowed(true);
         EnvironmentDefaults defaults = new EnvironmentDefaults(context.environment(), context.userName(), args);
@@ -158,53 +164,64 @@ public final class LatchkeyCommand implements ClientCommand.Program {
         return root.execute(sound);
     }
 
-    /** All commands, in the order of the help. */
-    private static Map<String, Supplier<Object>> commands() {
-        Map<String, Supplier<Object>> commands = new LinkedHashMap<>();
-        commands.put("dev", DevCommand::new);
-        commands.put("server", () -> SettingOptions.addTo(new CommandLine(new ServerCommand())));
-        commands.put("config", () -> SettingOptions.addTo(new CommandLine(new ConfigCommand())));
-        commands.put("get", GetCommand::new);
-        commands.put("put", PutCommand::new);
-        commands.put("rm", RmCommand::new);
-        commands.put("ls", LsCommand::new);
-        commands.put("search", SearchCommand::new);
-        commands.put("watch", WatchCommand::new);
-        commands.put("delivery", DeliveryCommand::new);
-        commands.put("history", HistoryCommand::new);
-        commands.put("releases", ReleasesCommand::new);
-        commands.put("release", ReleasesCommand.OneRelease::new);
-        commands.put("rollback", RollbackCommand::new);
-        commands.put("drafts", DraftsCommand::new);
-        commands.put("gray", GrayCommand::new);
-        commands.put("namespace", NamespaceCommand::new);
-        commands.put("encrypt", EncryptCommand::new);
-        commands.put("formats", FormatsCommand::new);
-        commands.put("lock", LockCommand::new);
-        commands.put("locks", LocksCommand::new);
-        commands.put("elect", ElectCommand::new);
-        commands.put("status", StatusCommand::new);
-        commands.put("memory", MemoryCommand::new);
-        commands.put("members", MembersCommand::new);
-        commands.put("leader", LeaderCommand::new);
-        commands.put("login", LoginCommand::new);
-        commands.put("logout", LoginCommand.LogoutCommand::new);
-        commands.put("users", UsersCommand::new);
-        commands.put("roles", RolesCommand::new);
-        commands.put("tokens", TokensCommand::new);
-        commands.put("access", AccessCommand::new);
-        commands.put("audit", AuditCommand::new);
-        commands.put("backup", BackupCommand::new);
-        commands.put("restore", RestoreCommand::new);
-        commands.put("inspect", InspectCommand::new);
-        commands.put("import", () -> new CommandLine(new ImportCommand()).addSubcommand(new ImportZooKeeperCommand()));
-        commands.put("export", () -> new CommandLine(new ExportCommand()).addSubcommand(new ExportZooKeeperCommand()));
-        commands.put("apply", ApplyCommand::new);
-        commands.put("diff", DiffCommand::new);
-        commands.put("copy", CopyCommand::new);
-        commands.put("sync", SyncCommand::new);
-        commands.put(COMPLETION, CompletionCommand::new); // last, since it needs all other commands
-        return commands;
+    /** All commands by help heading, in display order. */
+    private static Map<String, Map<String, Supplier<Object>>> groups() {
+        Map<String, Map<String, Supplier<Object>>> groups = new LinkedHashMap<>();
+        Map<String, Supplier<Object>> configuration = group(groups, "Configuration commands");
+        configuration.put("get", GetCommand::new);
+        configuration.put("put", PutCommand::new);
+        configuration.put("rm", RmCommand::new);
+        configuration.put("ls", LsCommand::new);
+        configuration.put("search", SearchCommand::new);
+        configuration.put("watch", WatchCommand::new);
+        configuration.put("delivery", DeliveryCommand::new);
+        configuration.put("history", HistoryCommand::new);
+        configuration.put("releases", ReleasesCommand::new);
+        configuration.put("release", ReleasesCommand.OneRelease::new);
+        configuration.put("rollback", RollbackCommand::new);
+        configuration.put("drafts", DraftsCommand::new);
+        configuration.put("gray", GrayCommand::new);
+        configuration.put("namespace", NamespaceCommand::new);
+        configuration.put("encrypt", EncryptCommand::new);
+        configuration.put("formats", FormatsCommand::new);
+        Map<String, Supplier<Object>> lock = group(groups, "Lock commands");
+        lock.put("lock", LockCommand::new);
+        lock.put("locks", LocksCommand::new);
+        lock.put("elect", ElectCommand::new);
+        Map<String, Supplier<Object>> cluster = group(groups, "Cluster commands");
+        cluster.put("dev", DevCommand::new);
+        cluster.put("server", () -> SettingOptions.addTo(new CommandLine(new ServerCommand())));
+        cluster.put("config", () -> SettingOptions.addTo(new CommandLine(new ConfigCommand())));
+        cluster.put("status", StatusCommand::new);
+        cluster.put("memory", MemoryCommand::new);
+        cluster.put("members", MembersCommand::new);
+        cluster.put("leader", LeaderCommand::new);
+        Map<String, Supplier<Object>> security = group(groups, "Security commands");
+        security.put("login", LoginCommand::new);
+        security.put("logout", LoginCommand.LogoutCommand::new);
+        security.put("users", UsersCommand::new);
+        security.put("roles", RolesCommand::new);
+        security.put("tokens", TokensCommand::new);
+        security.put("access", AccessCommand::new);
+        security.put("audit", AuditCommand::new);
+        Map<String, Supplier<Object>> data = group(groups, "Data commands");
+        data.put("import", () -> new CommandLine(new ImportCommand()).addSubcommand(new ImportZooKeeperCommand()));
+        data.put("export", () -> new CommandLine(new ExportCommand()).addSubcommand(new ExportZooKeeperCommand()));
+        data.put("apply", ApplyCommand::new);
+        data.put("diff", DiffCommand::new);
+        data.put("copy", CopyCommand::new);
+        data.put("sync", SyncCommand::new);
+        data.put("backup", BackupCommand::new);
+        data.put("restore", RestoreCommand::new);
+        data.put("inspect", InspectCommand::new);
+        Map<String, Supplier<Object>> other = group(groups, "Other commands");
+        other.put(COMPLETION, CompletionCommand::new);
+        return groups;
+    }
+
+    private static Map<String, Supplier<Object>> group(
+            Map<String, Map<String, Supplier<Object>>> groups, String heading) {
+        return groups.computeIfAbsent(heading, absent -> new LinkedHashMap<>());
     }
 
     private static int help(CommandLine root) {
@@ -217,7 +234,8 @@ public final class LatchkeyCommand implements ClientCommand.Program {
         @Override
         public String[] getVersion() {
             String version = LatchkeyCommand.class.getPackage().getImplementationVersion();
-            return new String[] {"Latchkey " + (version == null ? "(not packed)" : version), "Java " + Runtime.version()
+            return new String[] {
+                "Latchkey " + (version == null ? "(development build)" : version), "Java " + Runtime.version()
             };
         }
     }
@@ -282,12 +300,13 @@ public final class LatchkeyCommand implements ClientCommand.Program {
             }
             OptionSpec known = options.get(option);
             if (known != null) {
-                String otherwise =
-                        known.arity().max() == 0 ? "" : "; for the option: " + option + " " + value.substring(2);
+                String otherwise = known.arity().max() == 0
+                        ? ""
+                        : "; to use the option, write: " + option + " " + value.substring(2);
                 throw new CliFailure(
                         ExitCode.USAGE,
-                        "'" + value + "' can be the value, or the option " + option
-                                + "; nothing was changed. For the value write: latchkey put " + key + " -- " + value
+                        "'" + value + "' is ambiguous: it can be the value or the option " + option
+                                + "; nothing was changed. To publish it, write: latchkey put " + key + " -- " + value
                                 + otherwise);
             }
             List<String> marked = new ArrayList<>(List.of(args));
@@ -300,10 +319,10 @@ public final class LatchkeyCommand implements ClientCommand.Program {
 
     @Command(
             name = "completion",
-            description = "Print a script that completes commands, options, namespaces and keys in a shell.",
+            description = "Print a shell completion script for commands, options, namespaces and keys.",
             footer = {
-                "  eval \"$(latchkey completion bash)\"  put it into ~/.bashrc to keep it",
-                "  eval \"$(latchkey completion zsh)\"   likewise for zsh, in ~/.zshrc"
+                "  eval \"$(latchkey completion bash)\"  add this line to ~/.bashrc",
+                "  eval \"$(latchkey completion zsh)\"   add this line to ~/.zshrc"
             })
     private static final class CompletionCommand extends ClientCommand {
         /** The shells that are known. */
@@ -350,14 +369,14 @@ public final class LatchkeyCommand implements ClientCommand.Program {
 
         /** What people type that is right in another command, or in another form, by how the error begins. */
         private static final Map<String, String> OTHER_FORMS = Map.of(
-                "latchkey get: there is no option --version",
-                "an old version: latchkey history KEY --version N",
-                "latchkey roles set: there is no option --rule",
-                "rules follow the name: latchkey roles set NAME \"read orders/\"",
+                "latchkey get: unknown option --version",
+                "to read an old version, use: latchkey history KEY --version N",
+                "latchkey roles set: unknown option --rule",
+                "rules follow the role name: latchkey roles set NAME \"read orders/\"",
                 "latchkey leader transfer: unexpected argument",
-                "the server that is to lead: --to ID",
+                "specify the new leader with --to ID",
                 "latchkey inspect show: Missing required parameter: 'DIR'",
-                "the zxid of a transaction comes first, as in: latchkey inspect show 3:1042 DIR");
+                "the zxid comes first, for example: latchkey inspect show 3:1042 DIR");
 
         @Override
         public int handleParseException(ParameterException e, String[] args) {
@@ -365,7 +384,7 @@ public final class LatchkeyCommand implements ClientCommand.Program {
             String name = command.getCommandSpec().qualifiedName();
             PrintWriter err = command.getErr();
             err.print(command.getHelp().fullSynopsis());
-            err.println("'" + name + " --help' explains it, with examples.");
+            err.println("Run '" + name + " --help' for details and examples.");
             err.println(Table.printable(withOtherForm(name + ": " + problem(e))));
             err.flush();
             return ExitCode.USAGE;
@@ -386,16 +405,16 @@ public final class LatchkeyCommand implements ClientCommand.Program {
                 Set<String> options = spec.optionsMap().keySet().stream()
                         .filter(option -> option.length() > 2 && word.length() > 2)
                         .collect(Collectors.toSet());
-                return "there is no option " + word
+                return "unknown option " + word
                         + (has(spec, "COMMAND")
-                                ? "; if it belongs to the command that is to run, write -- before that command"
+                                ? "; to pass it to COMMAND, write -- before COMMAND"
                                 : near(options, word));
             }
             Set<String> commands = command.getSubcommands().keySet();
             return commands.isEmpty()
                     ? "unexpected argument '" + word + "'"
-                            + (has(spec, "VALUE") ? "; a value that contains spaces must be in quotes" : "")
-                    : "there is no command '" + word + "'" + Suggestion.among(commands, word);
+                            + (has(spec, "VALUE") ? "; quote a value that contains spaces" : "")
+                    : "unknown command '" + word + "'" + Suggestion.among(commands, word);
         }
 
         /** Who leaves out the first part of a long name is told all that go on like that. */
@@ -405,7 +424,9 @@ public final class LatchkeyCommand implements ClientCommand.Program {
                     .filter(option -> end.length() > 2 && option.endsWith(end))
                     .sorted()
                     .toList();
-            return longer.isEmpty() ? Suggestion.among(options, word) : "; there is " + String.join(", ", longer);
+            return longer.isEmpty()
+                    ? Suggestion.among(options, word)
+                    : "; did you mean " + String.join(", ", longer) + "?";
         }
 
         private static boolean has(CommandSpec spec, String parameter) {
@@ -416,7 +437,7 @@ public final class LatchkeyCommand implements ClientCommand.Program {
         private String inPlainWords(String message, @Nullable ArgSpec argument) {
             Matcher few = TOO_FEW.matcher(message);
             if (few.matches()) {
-                return few.group(1) + " needs " + few.group(3) + " values: " + few.group(1)
+                return few.group(1) + " requires " + few.group(3) + " values: " + few.group(1)
                         + (" " + few.group(2)).repeat(Integer.parseInt(few.group(3)));
             }
             Matcher value = VALUE.matcher(message);
@@ -426,10 +447,10 @@ public final class LatchkeyCommand implements ClientCommand.Program {
             String variable = argument instanceof OptionSpec option ? defaults.sourceOf(option) : null;
             String typed = value.group(1) != null ? value.group(1) : value.group(2);
             String problem = CHOICE.matcher(value.group(3))
-                    .replaceFirst("must be one of $1, not $2")
-                    .replaceFirst("is not an? (int|long)$", "is not a whole number")
-                    .replace("is not a boolean", "is neither true nor false");
-            return (variable == null ? typed : variable + " in the environment") + ": " + problem;
+                    .replaceFirst("must be one of $1, but is $2")
+                    .replaceFirst("is not an? (int|long)$", "is not an integer")
+                    .replace("is not a boolean", "must be true or false");
+            return (variable == null ? typed : "environment variable " + variable) + ": " + problem;
         }
 
         /** The problem of a command, with what to write instead if that is known. */

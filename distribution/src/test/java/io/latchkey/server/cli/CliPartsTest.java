@@ -86,7 +86,7 @@ class CliPartsTest {
                 .setErr(new PrintWriter(err, true))
                 .setDefaultValueProvider(new EnvironmentDefaults(Map.of("LATCHKEY_SERVER", server), ""));
         assertThat(root.execute("ls")).isEqualTo(ExitCode.UNAVAILABLE);
-        assertThat(err.toString()).contains("no server answers at " + server);
+        assertThat(err.toString()).contains("no server is reachable at " + server);
     }
 
     private static ParseResult parsed(CommandLine root, String... arguments) {
@@ -112,9 +112,9 @@ class CliPartsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "/orders/a, has a slash too many: write orders/a",
-        "orders//a/b/, has a slash too many: write orders/a/b",
-        "orders/a/, has a slash too many: write orders/a",
+        "/orders/a, has an extra slash; use orders/a",
+        "orders//a/b/, has an extra slash; use orders/a/b",
+        "orders/a/, has an extra slash; use orders/a",
         "orders/🎉, emoji and other characters above U+FFFF are not allowed",
         "🎉/a, emoji and other characters above U+FFFF are not allowed",
         "orders/../a, has no part that is . or .."

@@ -74,7 +74,7 @@ class CliTest {
             assertThat(run.exitCode()).isEqualTo(ExitCode.UNAVAILABLE);
             assertThat(run.err())
                     .hasLineCount(1)
-                    .contains("nothing listens at " + api)
+                    .contains("cannot connect to " + api)
                     .contains("bin/latchkey dev");
         }
     }
@@ -84,7 +84,7 @@ class CliTest {
         String one = "127.0.0.1:" + Ports.free();
         String other = "127.0.0.1:" + Ports.free();
         assertThat(CliRun.of("ls", "--api", one + "," + other).err())
-                .contains("nothing listens at http://" + one + ", nor at http://" + other + "; ");
+                .contains("cannot connect to http://" + one + " or http://" + other + "; ");
     }
 
     @Test
@@ -116,7 +116,7 @@ class CliTest {
                 .isEqualTo(ExitCode.USAGE);
         assertThat(CliRun.of("elect", "a", "--observe", "--rejoin").exitCode()).isEqualTo(ExitCode.USAGE);
         assertThat(CliRun.of("lock", "a//b", "--", "true").err())
-                .contains("'a//b' can't name a lock or an election: a path has no double slash");
+                .contains("invalid lock or election name 'a//b': a path must not contain //");
         assertThat(CliRun.of("elect", "🎉", "--observe").err()).contains("emoji");
         assertThat(CliRun.of("locks", "a", "--force-release").err()).contains("--reason");
         assertThat(CliRun.of("locks", "a", "--force-release", "--reason", "x").err())
@@ -127,11 +127,11 @@ class CliTest {
         assertThat(CliRun.of("locks", "--election").exitCode()).isEqualTo(ExitCode.USAGE);
         assertThat(CliRun.of("locks", "--limit", "1001").exitCode()).isEqualTo(ExitCode.USAGE);
         for (String api : List.of("ftp://x", "https:/x:8080")) {
-            assertThat(CliRun.of("get", "a/b", "--api", api).err()).contains("no URL of an HTTP API");
+            assertThat(CliRun.of("get", "a/b", "--api", api).err()).contains("invalid HTTP API URL");
         }
-        assertThat(CliRun.of("members", "set", "1=a:1,2=b:1").err()).contains("spaces between them, not commas");
+        assertThat(CliRun.of("members", "set", "1=a:1,2=b:1").err()).contains("with spaces, not commas");
         assertThat(CliRun.of("rollback", "a/b", "0").err())
-                .isEqualTo("latchkey rollback: VERSION is 1 or more, not 0; see latchkey history a/b\n");
+                .isEqualTo("latchkey rollback: VERSION must be at least 1, but is 0; see latchkey history a/b\n");
         assertThat(CliRun.of("watch", "a", "--count", "0").exitCode()).isEqualTo(ExitCode.USAGE);
     }
 
@@ -139,13 +139,13 @@ class CliTest {
     void a_file_that_is_not_there_is_named() {
         CliRun run = CliRun.of("put", "a/b", "--file", dir.resolve("none").toString());
         assertThat(run.exitCode()).isEqualTo(ExitCode.FAILED);
-        assertThat(run.err()).contains("there is no file").contains("none");
+        assertThat(run.err()).contains("not found").contains("none");
     }
 
     @Test
     void a_program_that_cannot_be_run_is_named_once_with_what_to_do() throws IOException {
         String plain = Files.createFile(dir.resolve("plain")).toString();
-        for (Map.Entry<String, String> wrong : Map.of("no-such-program", "there is no such program", plain, "chmod +x")
+        for (Map.Entry<String, String> wrong : Map.of("no-such-program", "program not found", plain, "chmod +x")
                 .entrySet()) {
             assertThatThrownBy(
                             () -> ChildCommand.start(List.of(wrong.getKey()), Map.of(), Duration.ZERO, Duration.ZERO))
@@ -159,7 +159,7 @@ class CliTest {
         String api = "http://127.0.0.1:" + Ports.free();
         CliRun run = CliRun.of("lock", "a", "--server", api, "--", "true");
         assertThat(run.exitCode()).isEqualTo(ExitCode.UNAVAILABLE);
-        assertThat(run.err()).contains("nothing listens at " + api).contains("with --server");
+        assertThat(run.err()).contains("cannot connect to " + api).contains("with --server");
     }
 
     @Test

@@ -165,7 +165,7 @@ class InspectTest {
         assertThat(table.out())
                 .contains("segment-00100001.sealed", "segment-00100002.cq4", "snapshot-0000000100000003", "1:3")
                 .contains("history: 3 transactions since the ensemble began, up to 1:3")
-                .contains("epochs: accepted 1, current 1; label of the disk 0 (this server has had a vote since the ");
+                .contains("epochs: accepted 1, current 1; disk label 0");
         JsonObject json = new JsonObject(
                 run("inspect", "list", data.toString(), "-o", "json").out());
         assertThat(json.getJsonObject("journal").getString("last")).isEqualTo("1:3");
@@ -185,8 +185,8 @@ class InspectTest {
         damage(data, "/b");
         CliRun journal = run("inspect", "verify", data.toString());
         assertThat(journal.exitCode()).isEqualTo(ExitCode.FAILED);
-        assertThat(journal.out()).contains("the journal is damaged: in " + journalFile(data, "/c"), "NOT SOUND: 1 ");
-        assertThat(run("inspect", "list", data.toString()).err()).contains("the journal is damaged");
+        assertThat(journal.out()).contains("the journal is corrupt: in " + journalFile(data, "/c"), "CORRUPT: 1 ");
+        assertThat(run("inspect", "list", data.toString()).err()).contains("the journal is corrupt");
 
         Path snapshot = data.resolve("snapshots/snapshot-0000000100000003");
         byte[] bytes = Files.readAllBytes(snapshot);
@@ -195,7 +195,7 @@ class InspectTest {
         CliRun both = run("inspect", "verify", data.toString(), "-o", "json");
         assertThat(both.exitCode()).isEqualTo(ExitCode.FAILED);
         assertThat(new JsonObject(both.out()).getJsonArray("problems").toString())
-                .contains("the snapshot " + snapshot + " is damaged: its checksum is wrong");
+                .contains("snapshot " + snapshot + " is corrupt: checksum mismatch");
     }
 
     @Test
@@ -205,7 +205,7 @@ class InspectTest {
         Files.copy(dir.resolve("other").resolve(name), data.resolve(name), StandardCopyOption.REPLACE_EXISTING);
         CliRun run = run("inspect", "verify", data.toString());
         assertThat(run.exitCode()).isEqualTo(ExitCode.FAILED);
-        assertThat(run.out()).contains("the snapshot at 1:3 has the digest", "but the journal says");
+        assertThat(run.out()).contains("the snapshot at 1:3 has digest", "but the journal records");
     }
 
     @Test
@@ -226,7 +226,7 @@ class InspectTest {
         write(longer, "/d");
         CliRun same = run("inspect", "diff", data.toString(), longer.toString());
         assertThat(same.exitCode()).as(same.out() + same.err()).isZero();
-        assertThat(same.out()).contains("no difference: 3 transactions are the same, up to 1:3", "goes up to 2:1");
+        assertThat(same.out()).contains("no difference: 3 transactions are identical, up to 1:3", "ends at 2:1");
 
         Path other = dir.resolve("other");
         copy(data, other);
@@ -234,7 +234,10 @@ class InspectTest {
         CliRun differ = run("inspect", "diff", longer.toString(), other.toString());
         assertThat(differ.exitCode()).isEqualTo(ExitCode.FAILED);
         assertThat(differ.out())
-                .contains("they part at 2:1", longer + " has create /d, digest", other + " has create /e, digest");
+                .contains(
+                        "the journals diverge at 2:1",
+                        longer + " has create /d, digest",
+                        other + " has create /e, digest");
         JsonObject json = new JsonObject(run("inspect", "diff", longer.toString(), other.toString(), "-o", "json")
                 .out());
         assertThat(json.getJsonObject("difference").getString("zxid")).isEqualTo("2:1");
@@ -260,19 +263,19 @@ class InspectTest {
         assertThat(run("inspect").exitCode()).isEqualTo(ExitCode.USAGE);
         CliRun unknown = run("inspect", "show", "9:9", data.toString());
         assertThat(unknown.exitCode()).isEqualTo(ExitCode.NOT_FOUND);
-        assertThat(unknown.err()).contains("no record of 9:9", "inspect list");
+        assertThat(unknown.err()).contains("transaction 9:9 not found", "inspect list");
         CliRun strange = run("inspect", "show", "ninety", data.toString());
         assertThat(strange.exitCode()).isEqualTo(ExitCode.USAGE);
-        assertThat(strange.err()).contains("write it as 3:1042 or 0x300000412");
+        assertThat(strange.err()).contains("such as 3:1042 or 0x300000412");
         CliRun large = run("inspect", "show", "4294967296:1", data.toString());
         assertThat(large.exitCode()).isEqualTo(ExitCode.USAGE);
         assertThat(large.err()).contains("at most 4294967295");
         CliRun above = run("inspect", "list", dir.toString());
-        assertThat(above.err()).contains("the data of the server is in " + data);
+        assertThat(above.err()).contains("is not a data directory; use " + data);
         CliRun nothing = run(
                 "inspect", "list", Files.createDirectory(dir.resolve("empty")).toString());
         assertThat(nothing.exitCode()).isEqualTo(ExitCode.FAILED);
-        assertThat(nothing.err()).contains("holds neither journal nor snapshots", "data.dir");
+        assertThat(nothing.err()).contains("contains no journal or snapshots", "data.dir");
         for (String command : List.of("list", "verify", "diff", "show")) {
             assertThat(run("inspect", command, "--help").out()).contains("Examples:", "Exit codes: 0");
         }

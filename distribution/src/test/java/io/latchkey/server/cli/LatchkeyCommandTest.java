@@ -160,11 +160,11 @@ class LatchkeyCommandTest {
         "get a/b c, latchkey get: unexpected argument 'c'",
         "get, latchkey get: Missing required parameter: 'KEY'",
         "leader transfr, latchkey leader: there is no command 'transfr'; did you mean \"transfer\"?",
-        "history a/b --file f, latchkey history: --file takes the value of one version",
+        "history a/b --file f, latchkey history: --file requires --version N",
         "history a/b --diff 1, latchkey history: --diff needs 2 values: --diff N N",
         "server --port 1, 'latchkey server: there is no option --port; there is --client-port, --client-tls-port'",
         "get a/b -z, latchkey get: there is no option -z",
-        "put a/b c d, latchkey put: unexpected argument 'd'; a value that contains spaces must be in quotes",
+        "put a/b c d, latchkey put: unexpected argument 'd'; quote a value that contains spaces",
         "lock a ls --al, 'latchkey lock: there is no option --al; if it belongs to the command that is to run, write --'",
         "get a/b --version 1, 'latchkey get: there is no option --version; an old version: latchkey history KEY'",
         "roles set a --rule b, 'latchkey roles set: there is no option --rule; rules follow the name: latchkey roles'",
@@ -205,9 +205,9 @@ class LatchkeyCommandTest {
 
     @Test
     void a_place_where_no_file_can_be_made_is_named() {
-        assertThat(run("backup", dir.resolve("none/x").toString()).err()).contains("there is no directory");
+        assertThat(run("backup", dir.resolve("none/x").toString()).err()).contains("does not exist");
         assumeTrue(Files.isDirectory(Path.of("/proc")), "only Linux has such a place at hand");
-        assertThat(run("backup", "/proc/x").err()).contains("cannot make a file in /proc: ");
+        assertThat(run("backup", "/proc/x").err()).contains("cannot create a file in /proc: ");
     }
 
     @Test
@@ -229,7 +229,7 @@ class LatchkeyCommandTest {
                 .contains("  port: 1  # file: client.port in a.yaml, line 2\n")
                 .contains("  port: 3  # environment: LATCHKEY_HTTP_PORT in the environment\n");
         assertThat(run("config", "--config", file.toString()).out())
-                .isEqualTo("the configuration of server 1 is right\n");
+                .isEqualTo("the configuration of server 1 is valid\n");
     }
 
     @ParameterizedTest
@@ -266,7 +266,7 @@ class LatchkeyCommandTest {
     void a_value_that_stands_for_a_section_is_one_problem() throws Exception {
         Path file = Files.writeString(dir.resolve("a.yaml"), "peers:\n  servers:\n    1: {host: a}\n    2: b:1\n");
         assertThat(run("config", "--config", file.toString()).err())
-                .isEqualTo("latchkey config: a.yaml, line 3: a single value is expected here\n");
+                .isEqualTo("latchkey config: a.yaml, line 3: expected a single value\n");
     }
 
     @Test
@@ -277,13 +277,14 @@ class LatchkeyCommandTest {
             assertThat(busy.exitCode()).isEqualTo(ExitCode.FAILED);
             assertThat(busy.err())
                     .isEqualTo(
-                            "latchkey dev: port " + port + " is taken by another program; choose with --client-port\n");
+                            "latchkey dev: port " + port + " is already in use; choose another with --client-port\n");
         }
-        assertThat(run("dev", "--nodes", "9").err()).isEqualTo("latchkey dev: --nodes must be 1 to 7, not 9\n");
+        assertThat(run("dev", "--nodes", "9").err())
+                .isEqualTo("latchkey dev: --nodes must be between 1 and 7, but is 9\n");
         assertThat(run("dev", "--client-port", "65535", "--nodes", "3").err()).contains("--client-port must be a port");
         assertThat(run("dev", "--client-port", "3000", "--http-port", "3001", "--nodes", "3")
                         .err())
-                .contains("are too near to each other");
+                .contains("overlap");
         Path file = Files.writeString(dir.resolve("file"), "no directory");
         CliRun unwritable = run("dev", "--client-port", "15431", "--http-port", "15531", "--data-dir", file.toString());
         assertThat(unwritable.err()).contains("cannot write to " + file, "--data-dir");

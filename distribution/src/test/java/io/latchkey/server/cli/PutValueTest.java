@@ -74,7 +74,7 @@ class PutValueTest {
         CliRun run = put("from standard input", value);
         assertThat(run.exitCode()).isEqualTo(ExitCode.USAGE);
         assertThat(run.err())
-                .contains("'" + value + "' can be the value, or the option " + value.substring(0, 2))
+                .contains("'" + value + "' is ambiguous: it can be the value or the option " + value.substring(0, 2))
                 .contains("latchkey put jvm/flags -- " + value);
         assertThat(published).isEmpty();
         assertThat(put("", "--", value).exitCode()).isEqualTo(ExitCode.OK);
@@ -108,7 +108,7 @@ class PutValueTest {
             CliRun run = put("", "--file", file.toString());
             assertThat(run.exitCode()).isEqualTo(ExitCode.OK);
             assertThat(run.err())
-                    .contains("not in UTF-8")
+                    .contains("not valid UTF-8")
                     .endsWith("iconv -f " + encoding + " -t UTF-8 " + file + " | latchkey put jvm/flags\n");
         }
         Files.write(file, new byte[] {0x30, (byte) 0x82, 0, 1, (byte) 0xff});

@@ -103,7 +103,7 @@ class SignInOptionsTest {
     void a_password_within_the_address_of_a_node_is_in_no_message() {
         answer = "no JSON";
         CliRun run = run("ls", "--api", "http://ann:hunter2@" + api.getAuthority());
-        assertThat(run.err()).contains(api + "/api/v1", "is no JSON").doesNotContain("hunter2");
+        assertThat(run.err()).contains(api + "/api/v1", "is not valid JSON").doesNotContain("hunter2");
     }
 
     @Test
@@ -138,7 +138,7 @@ class SignInOptionsTest {
         answer = "{\"users\": []}";
         CliRun run = run("users", "add", "ben", "--role", "viewer");
         assertThat(run.exitCode()).isEqualTo(ExitCode.USAGE);
-        assertThat(run.err()).contains("give a file with the new password");
+        assertThat(run.err()).contains("pass the new password with --password-file FILE");
         assertThat(sent).containsOnly(new SignInProof("ann", "my own password").header());
     }
 
@@ -155,9 +155,9 @@ class SignInOptionsTest {
         Path none = dir.resolve("none");
         assertThat(run("ls", "--ca", none.toString()).err()).isEqualTo("latchkey ls: there is no file " + none + "\n");
         assertThat(run("ls", "--token-file", none.toString()).err())
-                .isEqualTo("latchkey ls: cannot read the token in " + none + ": there is no such file\n");
+                .isEqualTo("latchkey ls: cannot read the token from " + none + ": file not found\n");
         assertThat(run("ls", "--token-file", file("other", "x".repeat(10_000))).err())
-                .endsWith("other is too long to hold the token and nothing else\n");
+                .endsWith("other is too long; it must contain only the token\n");
         assertThat(sent).isEmpty();
     }
 
@@ -168,9 +168,9 @@ class SignInOptionsTest {
                 .isZero();
         assertThat(sent).containsExactly("Bearer lk_a_b");
         Path wide = Files.write(dir.resolve("wide"), "\uFEFFlk_a_b\r\n".getBytes(StandardCharsets.UTF_16LE));
-        assertThat(run("ls", "--token-file", wide.toString()).err()).endsWith("wide: it is not text in UTF-8\n");
+        assertThat(run("ls", "--token-file", wide.toString()).err()).endsWith("wide: the file is not valid UTF-8\n");
         CliRun words = run("ls", "--token-file", file("words", "lk_ä_b"));
-        assertThat(words.err()).hasLineCount(1).contains("has to hold the token and nothing else");
+        assertThat(words.err()).hasLineCount(1).contains("must contain only the token");
         assertThat(words.err()).doesNotContain("lk_");
     }
 

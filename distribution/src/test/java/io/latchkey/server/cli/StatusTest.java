@@ -47,7 +47,7 @@ class StatusTest {
             CliRun one = CliRun.of("status", "--api", both + "," + nobody);
             assertThat(one.exitCode()).isEqualTo(ExitCode.UNAVAILABLE);
             assertThat(one.out().lines().toList().get(3)).contains(nobody, "unreachable", "NO");
-            assertThat(one.err()).contains("nothing listens at http://" + nobody);
+            assertThat(one.err()).contains("cannot connect to http://" + nobody);
 
             first.createContext("/wrong", exchange -> {
                 exchange.sendResponseHeaders(404, -1);
@@ -56,7 +56,7 @@ class StatusTest {
             String path = both.split(",")[0] + "/wrong";
             CliRun wrong = CliRun.of("status", "--api", path);
             assertThat(wrong.out().lines().toList().get(1)).contains("unknown").doesNotContain("NO");
-            assertThat(wrong.err()).contains("no API of Latchkey at http://" + path + "; ", "without a path");
+            assertThat(wrong.err()).contains("no Latchkey API found at http://" + path + "; ", "without a path");
         } finally {
             first.stop(0);
             second.stop(0);

@@ -26,7 +26,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "access",
-        description = "Tell who may do what, and shut the client port to those who have not signed in.",
+        description = "Check permissions and control anonymous access.",
         subcommands = {
             AccessCommand.Explain.class,
             AccessCommand.Status.class,
@@ -36,36 +36,37 @@ import picocli.CommandLine.Parameters;
         footer = {
             "  latchkey access explain ann write orders/pool.max",
             "  latchkey access explain ben lock orders/17",
-            "  latchkey access status                 what the client port allows without signing in",
-            "  latchkey access close                  allow nothing there any more",
-            "  latchkey access open                   allow again what was allowed before"
+            "  latchkey access status                 show the anonymous permissions of the client port",
+            "  latchkey access close                  require authentication on the client port",
+            "  latchkey access open                   restore the previous anonymous permissions"
         })
 public final class AccessCommand extends CommandGroup {
     @Command(
             name = "explain",
             description =
-                    "Tell whether somebody may do something, and because of which rule. Of others only administrators ask.",
+                    "Check a permission and show the rule that decides it.%nOnly administrators can check other users.",
             footer = {
                 "  latchkey access explain ann write orders/pool.max",
                 "  latchkey access explain ben lock orders/17",
-                "  latchkey access explain k3v9x2ab read path:/app   a token, by its id",
+                "  latchkey access explain k3v9x2ab read path:/app   an access token, by ID",
                 "  latchkey access explain ann administer server",
                 "",
-                "Exit codes: 0 yes, 8 no, 1 failed, 2 wrong usage, 3 there is nobody of that name, 5 no node answers."
+                "Exit codes: 0 allowed, 8 denied, 1 failure, 2 usage error, 3 user or token not found, 5 no server"
+                        + " reachable."
             })
     static final class Explain extends AdministratingCommand {
-        @Parameters(index = "0", paramLabel = "WHO", description = "A user, or the id of a token.")
+        @Parameters(index = "0", paramLabel = "WHO", description = "User name or access token ID.")
         private String who = "";
 
-        @Parameters(index = "1", paramLabel = "VERB", description = "read, write, lock or administer.")
+        @Parameters(index = "1", paramLabel = "VERB", description = "Action: read, write, lock or administer.")
         private String verb = "";
 
         @Parameters(
                 index = "2",
                 paramLabel = "TARGET",
                 description =
-                        "What: a key as orders/pool.max, a lock as lock:orders/17, an election as election:scheduler, a"
-                                + " znode as path:/app, or server.")
+                        "Resource: a key (orders/pool.max), a lock (lock:orders/17), an election (election:scheduler), a"
+                                + " znode (path:/app), or 'server'.")
         private String target = "";
 
         @Override
@@ -81,20 +82,21 @@ public final class AccessCommand extends CommandGroup {
             ClientPort port = allowed || asJson() ? null : ClientPort.of(ask(ROLES));
             return port == null || !port.isOpen()
                     ? answer
-                    : answer.noting("that is so by HTTP; by the client port, everybody may also "
-                            + ClientPort.inWords(port.rules()) + ": see latchkey access status");
+                    : answer.noting("this applies to HTTP; on the client port, unauthenticated clients can also "
+                            + ClientPort.inWords(port.rules()) + "; see 'latchkey access status'");
         }
     }
 
     @Command(
             name = "status",
-            description = "Tell what the client port allows without signing in, and who is connected there that way.",
+            description = "Show anonymous permissions and connected anonymous clients.",
             footer = {
                 "  latchkey access status",
-                "  latchkey access status --api https://a:8080,https://b:8080,https://c:8080    ask each server",
+                "  latchkey access status --api https://a:8080,https://b:8080,https://c:8080    query all servers",
                 "  latchkey access status -o json",
                 "",
-                "Exit codes: 0 the port is shut, 8 it allows something, 1 failed, 2 wrong usage, 5 no node answers."
+                "Exit codes: 0 authentication is required, 8 anonymous access is allowed, 1 failure, 2 usage error,"
+                        + " 5 no server reachable."
             })
     static final class Status extends ClientPortCommand {
         @Override
@@ -108,28 +110,30 @@ public final class AccessCommand extends CommandGroup {
             }
             List<String> lines = new ArrayList<>(clients.lines());
             if (!port.isOpen()) {
-                lines.add(0, "the client port is shut to all who have not signed in");
+                lines.add(0, "the client port requires authentication");
                 return noting(clients, new Answer(json, lines));
             }
             lines.add(
                     0,
-                    Table.printable("the client port is open: without signing in, whoever reaches it may "
+                    Table.printable("the client port is open: unauthenticated clients can "
                             + ClientPort.inWords(port.rules())));
             Answer open = noting(clients, new Answer(json, lines)).with(ExitCode.NOT_ALLOWED);
-            return asJson() ? open : open.noting("to shut it: latchkey access close --api " + node());
+            return asJson()
+                    ? open
+                    : open.noting("to require authentication, run: latchkey access close --api " + node());
         }
     }
 
     @Command(
             name = "close",
             description = {
-                "Shut the client port to all who have not signed in; connected clients too are refused from then on.",
-                "It shows who they are, and asks before it does it. 'latchkey access open' brings back what was allowed"
-                        + " before."
+                "Require authentication on the client port.",
+                "Lists the connected unauthenticated clients and prompts for confirmation, because their requests"
+                        + " are denied from then on. 'latchkey access open' restores the previous permissions."
             },
             footer = {
-                "  latchkey access close --dry-run        only show who comes without signing in",
-                "  latchkey access close --api https://a:8080,https://b:8080,https://c:8080    ask each server",
+                "  latchkey access close --dry-run        only list the unauthenticated clients",
+                "  latchkey access close --api https://a:8080,https://b:8080,https://c:8080    query all servers",
                 "  latchkey access close --yes            for scripts"
             })
     static final class Close extends ClientPortCommand {
@@ -152,9 +156,8 @@ public final class AccessCommand extends CommandGroup {
             if (change) {
                 confirmation.require(
                         this,
-                        "shut the client port to all who have not signed in? " + clients.count()
-                                + " connected clients are refused from then on; what they hold stays theirs until their sessions"
-                                + " end.");
+                        "require authentication on the client port? Requests from " + clients.count()
+                                + " connected clients will be denied; they keep their locks until their sessions end.");
                 shut(port);
             }
             ClientPort now = change ? new ClientPort(List.of(), port.rules()) : port;
@@ -163,11 +166,11 @@ public final class AccessCommand extends CommandGroup {
 
         private static String outcome(ClientPort port, boolean changed) {
             if (changed) {
-                return "the client port is shut to all who have not signed in; to open it as it was: latchkey access open";
+                return "the client port now requires authentication; undo with: latchkey access open";
             }
             return port.isOpen()
-                    ? "nothing was changed: without signing in they may " + ClientPort.inWords(port.rules())
-                    : "the client port was shut already";
+                    ? "nothing was changed: unauthenticated clients can " + ClientPort.inWords(port.rules())
+                    : "the client port already requires authentication";
         }
 
         /** First keeps the rules: if only this step is done, the port is as it was. */
@@ -175,7 +178,7 @@ public final class AccessCommand extends CommandGroup {
             try {
                 put(ClientPort.KEPT, port.rules());
             } catch (CliFailure e) {
-                throw refused("the client port is as open as before, since its rules could not be kept", e);
+                throw refused("the client port is still open, because its current rules could not be saved", e);
             }
             try {
                 put(Role.ANONYMOUS, List.of());
@@ -187,10 +190,9 @@ public final class AccessCommand extends CommandGroup {
 
     @Command(
             name = "open",
-            description =
-                    "Let clients that have not signed in do again what they could before 'latchkey access close'.",
+            description = "Restore anonymous access after 'latchkey access close'.",
             footer = {
-                "  latchkey access open --dry-run         only show what would be allowed again",
+                "  latchkey access open --dry-run         only show the permissions to restore",
                 "  latchkey access open",
                 "  latchkey access open --yes             for scripts"
             })
@@ -205,22 +207,22 @@ public final class AccessCommand extends CommandGroup {
                 return told(
                         port,
                         false,
-                        "the client port was open already: without signing in, whoever reaches it may "
+                        "the client port is already open: unauthenticated clients can "
                                 + ClientPort.inWords(port.rules()));
             }
             List<String> rules = port.kept();
             if (rules == null) {
                 throw new CliFailure(
                         ExitCode.NOT_FOUND,
-                        "nothing is known of what the client port allowed before, since 'latchkey access close' did not shut"
-                                + " it; say what it is to allow: latchkey roles set " + Role.ANONYMOUS
-                                + " \"read config:\", or everything: latchkey roles remove " + Role.ANONYMOUS);
+                        "no saved permissions found, because the port was not closed with 'latchkey access close'; grant"
+                                + " specific permissions with: latchkey roles set " + Role.ANONYMOUS
+                                + " \"read config:\", or all with: latchkey roles remove " + Role.ANONYMOUS);
             }
-            String allowed = "without signing in, whoever reaches the client port may " + ClientPort.inWords(rules);
+            String allowed = "unauthenticated clients can " + ClientPort.inWords(rules);
             if (confirmation.dryRun()) {
                 return told(port, false, "nothing was changed; after 'latchkey access open', " + allowed);
             }
-            confirmation.require(this, "open the client port? From then on, " + allowed + ".");
+            confirmation.require(this, "open the client port? Afterwards, " + allowed + ".");
             open(rules);
             return told(new ClientPort(rules, null), true, "the client port is open: " + allowed);
         }
@@ -238,13 +240,12 @@ public final class AccessCommand extends CommandGroup {
                     put(Role.ANONYMOUS, rules);
                 }
             } catch (CliFailure e) {
-                throw refused("the client port may still be shut", e);
+                throw refused("the client port may still require authentication", e);
             }
             try {
                 remove(ClientPort.KEPT);
             } catch (CliFailure e) {
-                say("NOTE: the role " + ClientPort.KEPT + " is not needed any more, but could not be removed: "
-                        + e.getMessage());
+                say("NOTE: cannot remove the unused role " + ClientPort.KEPT + ": " + e.getMessage());
             }
         }
     }
@@ -252,8 +253,8 @@ public final class AccessCommand extends CommandGroup {
     /** Shared by the commands that show, shut and open the client port for those who have not signed in. */
     private abstract static class ClientPortCommand extends AdministratingCommand {
         static final String NO_USERS =
-                "there are no users, so everybody may do everything, by each port: make the first by"
-                        + " latchkey users add NAME --role admin";
+                "authentication is disabled on all ports because no users exist; create the first with: latchkey"
+                        + " users add NAME --role admin";
 
         private static final String SIGN_IN_REQUIRED = "signInRequired";
 
@@ -281,7 +282,7 @@ public final class AccessCommand extends CommandGroup {
                 }
             }
             if (!any && trouble != null) {
-                throw new CliFailure(trouble.exitCode(), "no server tells who is connected");
+                throw new CliFailure(trouble.exitCode(), "cannot list the connected clients of any server");
             }
             return clients;
         }
@@ -306,8 +307,8 @@ public final class AccessCommand extends CommandGroup {
                     why.exitCode(),
                     state + ": " + why.getMessage()
                             + (why.exitCode() == ExitCode.FAILED
-                                    ? ". It takes an administrator who may himself do all that " + Role.ANONYMOUS
-                                            + " may when the port is open, like those with the role " + Role.ADMIN
+                                    ? ". This requires an administrator who has every permission that " + Role.ANONYMOUS
+                                            + " has on an open port, such as a user with the role " + Role.ADMIN
                                     : ""));
         }
     }
@@ -372,7 +373,7 @@ public final class AccessCommand extends CommandGroup {
 
         List<String> lines() {
             if (clients.isEmpty()) {
-                return List.of("nobody is connected there who has not signed in");
+                return List.of("no unauthenticated clients are connected");
             }
             List<String> lines = new ArrayList<>(Table.of("SERVER=serverId, ADDRESS, SESSION, HOLDS")
                     .with(
@@ -381,7 +382,7 @@ public final class AccessCommand extends CommandGroup {
                     .with("HOLDS", NamelessClients::holds)
                     .rows(clients)
                     .lines());
-            lines.add(0, "connected there without having signed in:");
+            lines.add(0, "unauthenticated clients:");
             return lines;
         }
 
@@ -389,14 +390,12 @@ public final class AccessCommand extends CommandGroup {
         Optional<String> missing() {
             List<String> missing = new ArrayList<>();
             if (!notAsked().isEmpty()) {
-                missing.add("not asked: server " + Table.joined(ids(notAsked()))
-                        + ", which may have some of the "
+                missing.add("server " + Table.joined(ids(notAsked())) + " was not queried and may hold some of the "
                         + (sessions.size() - connected.size())
-                        + " sessions that are not connected here; name all servers by --api URL,URL,URL");
+                        + " remaining sessions; list all servers with --api URL,URL,URL");
             }
             if (untold > 0) {
-                missing.add("servers tell of the first " + sessions.size() + " sessions only, and there are " + untold
-                        + " more");
+                missing.add("only the first " + sessions.size() + " sessions are listed; " + untold + " more exist");
             }
             return missing.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", missing));
         }

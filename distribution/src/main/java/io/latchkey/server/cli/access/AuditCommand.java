@@ -19,7 +19,7 @@ import picocli.CommandLine.TypeConversionException;
 
 @Command(
         name = "audit",
-        description = "Show who changed what, from where and with what result; the newest first.",
+        description = "Show the audit log, newest first.",
         footer = {
             "  latchkey audit",
             "  latchkey audit --since 2d --who ann",
@@ -27,55 +27,54 @@ import picocli.CommandLine.TypeConversionException;
             "  latchkey audit orders --action delete --since 2026-11-27 --until '2026-11-28 09:00'",
             "  latchkey audit --since 1h -o json | jq -c '.records[]'",
             "",
-            "DOOR is the way by which a request came: http, client port or server. WAY tells it more exactly, and in"
-                    + " brackets what the client said of itself, which may be wrong."
+            "SOURCE is http, client port or server. CLIENT identifies the endpoint or library; text in"
+                    + " parentheses is reported by the client and is not verified."
         })
 public final class AuditCommand extends AdministratingCommand {
     private static final int LIMIT_MAX = 10_000;
 
-    private static final String HOW =
-            " So long ago, like 2d, or a time by this machine's clock, like '2026-11-27 18:30' or 2026-11-27.";
+    private static final String HOW = " Accepts an age (2d) or a local time ('2026-11-27 18:30' or 2026-11-27).";
 
     @Option(
             names = "--since",
             paramLabel = "TIME",
-            description = "Only what was done from then on." + HOW + " Default: all that is kept.")
+            description = "Show records at or after this time." + HOW + " Default: all retained records.")
     private @Nullable String since;
 
-    @Option(names = "--until", paramLabel = "TIME", description = "Only what was done until then." + HOW)
+    @Option(names = "--until", paramLabel = "TIME", description = "Show records up to this time." + HOW)
     private @Nullable String until;
 
     @Parameters(
             arity = "0..1",
             paramLabel = "KEY",
             description =
-                    "Only changes of this key, or of all in a NAMESPACE or NAMESPACE/FOLDER/, with approvals, settings"
-                            + " and gray releases.")
+                    "Show only changes to this key, NAMESPACE or NAMESPACE/PREFIX/, including approvals, settings and"
+                            + " gray releases.")
     private @Nullable String key;
 
     @Option(
             names = "--action",
             paramLabel = "ACTION",
-            description = "Only this: make, change, delete, 'sign in' and others, as the column says.")
+            description = "Filter by the ACTION column, for example make, change, delete or 'sign in'.")
     private @Nullable String action;
 
     @Option(
             names = "--who",
             paramLabel = "NAME",
-            description = "Only what this user did; 'token ID' for a token, also that of a login.")
+            description = "Filter by user, or by 'token ID' for an access token or a login.")
     private @Nullable String who;
 
     @Option(
             names = "--limit",
             paramLabel = "N",
             defaultValue = "100",
-            description = "How many are shown, 1 to 10000. Default: ${DEFAULT-VALUE}.")
+            description = "Maximum number of records, 1 to 10000. Default: ${DEFAULT-VALUE}.")
     private int limit = 100;
 
     @Override
     protected Answer answer() throws InterruptedException {
         if (limit < 1 || limit > LIMIT_MAX) {
-            throw misused("--limit " + limit + " is not in 1 to " + LIMIT_MAX);
+            throw misused("--limit must be between 1 and " + LIMIT_MAX + ", but is " + limit);
         }
         long now = System.currentTimeMillis();
         String query = "?limit=" + limit
@@ -85,20 +84,21 @@ public final class AuditCommand extends AdministratingCommand {
                 + with("action", action)
                 + with("key", key == null ? null : KeyName.parsePrefix(key).toString());
         JsonNode answer = ask("/access/audit" + query);
-        Table table = Table.of("TIME=timeMs, WHO, FROM, DOOR, ACTION, TARGET, RESULT, WAY")
+        Table table = Table.of("TIME=timeMs, USER=who, ADDRESS=from, SOURCE=door, ACTION, TARGET, RESULT, CLIENT=way")
                 .with("RESULT", AuditCommand::result)
-                .with("WAY", AuditCommand::way);
+                .with("CLIENT", AuditCommand::way);
         Answer records = new Answer(answer, table.rows(answer.path("records")));
         int found = answer.path("records").size();
         if (asJson() || (found > 0 && found < limit)) {
             return records;
         } else if (found == limit) {
-            return records.noting("there may be older ones (--limit)");
+            return records.noting("older records may exist; raise --limit to see them");
         }
         return records.noting(
                 action == null || AuditRecord.ACTIONS.contains(action)
-                        ? "no such records; changes are recorded from the first user on"
-                        : "no records of '" + action + "'; there are " + String.join(", ", AuditRecord.ACTIONS));
+                        ? "no matching records; auditing starts when the first user is created"
+                        : "no records with action '" + action + "'; valid actions: "
+                                + String.join(", ", AuditRecord.ACTIONS));
     }
 
     private static String result(JsonNode record) {
@@ -135,8 +135,8 @@ public final class AuditCommand extends AdministratingCommand {
             Instant begin = (end ? day.plusDays(1) : day).atStartOfDay(here).toInstant();
             return begin.toEpochMilli() - (end ? 1 : 0);
         } catch (DateTimeParseException e) {
-            throw misused(
-                    "'" + text + "' is no time: write 2d or 30m for so long ago, 2026-11-27, or '2026-11-27 18:30'");
+            throw misused("invalid time '" + text
+                    + "'; use an age such as 2d or 30m, a date such as 2026-11-27, or '2026-11-27 18:30'");
         }
     }
 }

@@ -53,14 +53,14 @@ record ClientPort(List<String> rules, @Nullable List<String> kept) {
     /** What these rules allow, for people. */
     static String inWords(List<String> rules) {
         return areThoseOfTheStart(rules)
-                ? "read and change all configuration and all znodes, and take all locks"
+                ? "read and write all configuration and znodes, and acquire any lock"
                 : String.join(", ", rules);
     }
 
     /** What people should know as long as the port is wide open. */
     String warning(String api) {
-        return "the client port is still open: without signing in, whoever reaches it may " + inWords(rules)
-                + "; to see who does, and to shut it: latchkey access close --api " + api;
+        return "the client port is still open: unauthenticated clients can " + inWords(rules)
+                + "; to list them and require authentication, run: latchkey access close --api " + api;
     }
 
     ObjectNode json() {

@@ -24,13 +24,13 @@ import picocli.CommandLine.Option;
 @Command(
         name = "login",
         description = {
-            "Sign in to a server for a while: asks for name and password, and keeps a token that other commands use for that"
-                    + " server by themselves.",
-            "The token is in ~/.config/latchkey/logins.json ($$LATCHKEY_LOGIN_FILE), which nobody else can read."
+            "Sign in and store a token for later commands.",
+            "Prompts for the user name and password. The token is stored in ~/.config/latchkey/logins.json"
+                    + " ($$LATCHKEY_LOGIN_FILE), readable only by you."
         },
         footer = {
             "  latchkey login --api https://db1.example:8080",
-            "  latchkey login --api https://db1.example:8080 --ca ca.crt --user ann   remembers --ca too",
+            "  latchkey login --api https://db1.example:8080 --ca ca.crt --user ann   also stores --ca",
             "  latchkey logout --api https://db1.example:8080"
         })
 public final class LoginCommand extends ClientCommand {
@@ -42,7 +42,7 @@ public final class LoginCommand extends ClientCommand {
             paramLabel = "TIME",
             converter = DurationText.class,
             defaultValue = "7d",
-            description = "After how long to sign in again. Default: ${DEFAULT-VALUE}.")
+            description = "Lifetime of the login. Default: ${DEFAULT-VALUE}.")
     private Duration expires = Duration.ofDays(7);
 
     @Override
@@ -50,14 +50,14 @@ public final class LoginCommand extends ClientCommand {
         List<URI> nodes = api.nodes();
         KeptLogins logins = api.signIn().logins();
         Path place = logins.place();
-        SignInProof proof = api.signIn().byPassword("Your name at " + nodes.get(0));
+        SignInProof proof = api.signIn().byPassword("User name for " + nodes.get(0));
         ApiClient client = api.client(proof);
         JsonNode me = client.get("/access/me");
         if (!me.path("signInRequired").asBoolean()) {
             throw new CliFailure(
                     ExitCode.CONFLICT,
-                    nodes.get(0)
-                            + " has no users, so everybody who can connect may do everything; the first: latchkey users add NAME --role admin");
+                    "authentication is disabled on " + nodes.get(0)
+                            + " because no users exist; create the first with: latchkey users add NAME --role admin");
         }
         JsonNode made = makeToken(client, me.path("roles"));
         KeptLogins.Login before = logins.of(nodes.get(0));
@@ -91,7 +91,7 @@ public final class LoginCommand extends ClientCommand {
 
     @Command(
             name = "logout",
-            description = "Sign out of a server: revoke the token that 'latchkey login' keeps, and forget it.",
+            description = "Revoke and delete the token stored by 'latchkey login'.",
             footer = {"  latchkey logout", "  latchkey logout --api https://db1.example:8080"})
     public static final class LogoutCommand extends ClientCommand {
         @Mixin
@@ -108,7 +108,7 @@ public final class LoginCommand extends ClientCommand {
                 }
                 revoke(api.client(SignInProof.token(login.token())), login.id());
                 logins.forget(login.id());
-                out().println(Table.printable("signed out of " + node + ", where you were " + login.user()));
+                out().println(Table.printable("signed out " + login.user() + " from " + node));
             }
             return ExitCode.OK;
         }

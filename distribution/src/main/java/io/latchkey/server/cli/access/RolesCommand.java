@@ -14,10 +14,12 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "roles",
         description = {
-            "List, make, change and remove roles: what their users and tokens may do.",
-            "A rule is a verb (read, write, lock, administer) and what for: orders/ for the keys, or with lock the locks, that"
-                    + " begin so; lock:orders/ for locks; path:/app for znodes; server for the cluster.",
-            "\"lock election:orders/\" lets applications take part in the elections that begin so, and remove nobody else."
+            "Manage roles and their permissions.",
+            "A rule is an action (read, write, lock, administer) and a resource: orders/ for keys with that"
+                    + " prefix (or locks, with the action lock), lock:orders/ for locks, path:/app for znodes, or server"
+                    + " for the cluster.",
+            "\"lock election:orders/\" allows joining elections with that prefix, but not removing other"
+                    + " candidates."
         },
         subcommands = {RolesCommand.ListRoles.class, RolesCommand.SetRole.class, RolesCommand.RemoveRole.class},
         footer = {
@@ -29,7 +31,7 @@ public final class RolesCommand extends CommandGroup {
     @Command(
             name = "list",
             description =
-                    "List roles with their rules: administrators see all, others those whose names they may know.",
+                    "List roles and their rules.%nUsers who are not administrators see only the roles visible to them.",
             footer = {"  latchkey roles list", "  latchkey roles list -o json"})
     static final class ListRoles extends AdministratingCommand {
         @Override
@@ -43,32 +45,34 @@ public final class RolesCommand extends CommandGroup {
 
     @Command(
             name = "set",
-            description = "Make a role, or give it other rules; they count at once, for all who have the role.",
+            description =
+                    "Create a role or replace its rules.%nThe change applies immediately to all users and tokens with"
+                            + " the role.",
             footer = {
                 "  latchkey roles set orders-team \"read orders/\" \"write orders/\"",
                 "  latchkey roles set locker \"lock orders/\" \"read orders/\"",
                 "  latchkey roles set candidate \"lock election:scheduler\"",
                 "  latchkey roles set app \"write path:/app\"",
-                "  latchkey roles set anonymous --no-rules  clients that do not sign in may do nothing more"
+                "  latchkey roles set anonymous --no-rules  deny everything to unauthenticated clients"
             })
     static final class SetRole extends AdministratingCommand {
-        @Parameters(index = "0", paramLabel = "NAME", description = "The role.")
+        @Parameters(index = "0", paramLabel = "NAME", description = "Role name.")
         private String name = "";
 
         @Parameters(
                 index = "1..*",
                 arity = "0..*",
                 paramLabel = "RULE",
-                description = "A verb and what for, in quotes, as \"read orders/\".")
+                description = "An action and a resource, in quotes, for example \"read orders/\".")
         private List<String> rules = List.of();
 
-        @Option(names = "--no-rules", description = "Leave the role without any: it allows nothing.")
+        @Option(names = "--no-rules", description = "Remove all rules, so that the role grants no permissions.")
         private boolean none;
 
         @Override
         protected Answer answer() throws InterruptedException {
             if (none == !rules.isEmpty()) {
-                throw misused("give at least one RULE in quotes, as \"read orders/\", or --no-rules");
+                throw misused("specify either at least one RULE in quotes, such as \"read orders/\", or --no-rules");
             }
             JsonNode role = send("PUT", ROLES + "/" + KeyName.encode(name), Map.of("rules", rules));
             return new Answer(role, name + " allows: " + (none ? "nothing" : Table.joined(role.path("rules"))));
@@ -77,10 +81,10 @@ public final class RolesCommand extends CommandGroup {
 
     @Command(
             name = "remove",
-            description = "Remove a role that nobody has any more.",
+            description = "Delete a role that is not assigned to any user or token.",
             footer = "  latchkey roles remove orders-team")
     static final class RemoveRole extends AdministratingCommand {
-        @Parameters(paramLabel = "NAME", description = "The role.")
+        @Parameters(paramLabel = "NAME", description = "Role name.")
         private String name = "";
 
         @Override

@@ -23,20 +23,22 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "tokens",
-        description = "List, make and revoke tokens, by which applications sign in.",
+        description = "Manage access tokens for applications.",
         subcommands = {TokensCommand.ListTokens.class, TokensCommand.CreateToken.class, TokensCommand.RevokeToken.class
         },
         footer = {
             "  latchkey tokens create billing --role service --expires 90d > billing.token",
             "  latchkey get billing/rate --token-file billing.token",
             "  latchkey tokens list",
-            "  latchkey tokens list --without-end --unused 90d --maker-gone    those to look at",
+            "  latchkey tokens list --without-end --unused 90d --maker-gone    candidates for revocation",
             "  latchkey tokens revoke k3v9x2ab"
         })
 public final class TokensCommand extends CommandGroup {
     @Command(
             name = "create",
-            description = "Make a token and print it: once, alone on standard output. The servers keep only its hash.",
+            description =
+                    "Create an access token and print it to standard output.%nThe token is shown only once; servers"
+                            + " store only its hash.",
             footer = {
                 "  (umask 077; latchkey tokens create billing --role service --expires 90d > billing.token)",
                 "  latchkey tokens create ci --role editor --expires 12h",
@@ -44,7 +46,7 @@ public final class TokensCommand extends CommandGroup {
                 "  latchkey tokens create shop --role service --apollo"
             })
     static final class CreateToken extends AdministratingCommand {
-        @Parameters(paramLabel = "NAME", description = "What the token is for, as lists show it.")
+        @Parameters(paramLabel = "NAME", description = "Name that identifies the token in listings.")
         private String name = "";
 
         @Option(
@@ -54,24 +56,24 @@ public final class TokensCommand extends CommandGroup {
                 hideParamSyntax = true,
                 paramLabel = "ROLE[,ROLE...]",
                 description =
-                        "What it allows: service (read configuration, take locks) or another of 'latchkey roles list'."
-                                + " May be repeated.")
+                        "Role to grant, such as service (read configuration, acquire locks); see 'latchkey roles list'."
+                                + " Repeatable.")
         private List<String> roles = List.of();
 
         @Option(
                 names = "--expires",
                 paramLabel = "TIME",
                 converter = Life.class,
-                description = "After how long it ends, like 90d; or never. Default: as the servers are set"
-                        + " (http.tokenDays), usually a year. What you make by --token-file ends at the latest with that"
-                        + " token.")
+                description =
+                        "Lifetime, such as 90d, or 'never'. A token created with --token-file expires no later than that"
+                                + " token. Default: the server's http.tokenDays, normally one year.")
         private @Nullable Duration expires;
 
         @Option(
                 names = "--apollo",
                 description =
-                        "Print a secret for the stock clients of Apollo in its place: with it, the application whose"
-                                + " app.id is NAME signs its requests. It only reads configuration.")
+                        "Print an access key secret for Apollo clients instead. The application whose app.id is NAME signs"
+                                + " its requests with it. Grants only read access to configuration.")
         private boolean apollo;
 
         /** A time, or the word for none. */
@@ -96,10 +98,10 @@ public final class TokensCommand extends CommandGroup {
             }
             JsonNode token = send("POST", TOKENS, body);
             if (!asJson()) {
-                say("token " + token.path("id").asText() + " of " + name + ", expires: " + ListTokens.expiry(token)
-                        + "; it is not shown again");
+                say("created token " + token.path("id").asText() + " for " + name + ", expires: "
+                        + ListTokens.expiry(token) + "; it will not be shown again");
                 if (token.path("limited").asBoolean() && (expires == null || never)) {
-                    say("it ends then because the token by which you came does");
+                    say("the lifetime is limited by the token that you authenticated with");
                 }
             }
             return new Answer(token, token.path("token").asText());
@@ -110,7 +112,7 @@ public final class TokensCommand extends CommandGroup {
             Map<String, Object> body = new TreeMap<>(Map.of("name", name, "roles", roles));
             if (expires != null) {
                 if (expires.isZero()) {
-                    throw new CliFailure(ExitCode.USAGE, "a token that expires at once is of no use");
+                    throw new CliFailure(ExitCode.USAGE, "--expires must be greater than zero");
                 }
                 body.put("expiresInMs", expires.toMillis());
             }
@@ -121,36 +123,36 @@ public final class TokensCommand extends CommandGroup {
     @Command(
             name = "list",
             description =
-                    "List the tokens that you have made; administrators see all. With options, those alone for which one of"
-                            + " them is true: these may be needed no more.",
+                    "List access tokens.%nAdministrators see all tokens; other users see the tokens that they created."
+                            + " With filters, lists the tokens that match any of them.",
             footer = {
                 "  latchkey tokens list",
                 "  latchkey tokens list --without-end --unused 90d --maker-gone",
                 "  latchkey tokens list -o json"
             })
     static final class ListTokens extends AdministratingCommand {
-        @Option(names = "--without-end", description = "Tokens that never expire.")
+        @Option(names = "--without-end", description = "Show tokens that never expire.")
         private boolean withoutEnd;
 
         @Option(
                 names = "--unused",
                 paramLabel = "TIME",
                 converter = DurationText.class,
-                description = "Tokens that nobody has used for so many days, like 90d.")
+                description = "Show tokens that have not been used for this long, such as 90d.")
         private @Nullable Duration unused;
 
         @Option(
                 names = "--maker-gone",
                 description =
-                        "Tokens whose maker was removed or disabled, or was not let in by the company's provider for 90"
-                                + " days.")
+                        "Show tokens whose creator was deleted or disabled, or has not signed in with the identity provider"
+                                + " for 90 days.")
         private boolean makerGone;
 
         @Override
         protected Answer answer() throws InterruptedException {
             JsonNode answer = ask(TOKENS + query());
-            Table table = Table.of("ID, NAME, ROLES, MADE BY, MADE=madeMs, EXPIRES, LAST USED")
-                    .with("MADE BY", ListTokens::maker)
+            Table table = Table.of("ID, NAME, ROLES, CREATED BY, CREATED=madeMs, EXPIRES, LAST USED")
+                    .with("CREATED BY", ListTokens::maker)
                     .with("EXPIRES", ListTokens::expiry)
                     .with("LAST USED", ListTokens::day);
             return new Answer(answer, table.rows(answer.path("tokens")));
@@ -162,7 +164,7 @@ public final class TokensCommand extends CommandGroup {
 
         private String query() {
             if (unused != null && unused.toDays() < 1) {
-                throw misused("--unused takes a time of one day or more: servers note the day of a use, not its hour");
+                throw misused("--unused must be at least 1d, because servers record only the day of the last use");
             }
             String wishes = (withoutEnd ? "&neverExpires=true" : "")
                     + (makerGone ? "&makerGone=true" : "")
@@ -187,10 +189,13 @@ public final class TokensCommand extends CommandGroup {
 
     @Command(
             name = "revoke",
-            description = "Revoke tokens, at once on all servers.",
+            description = "Revoke access tokens immediately on all servers.",
             footer = {"  latchkey tokens list", "  latchkey tokens revoke k3v9x2ab"})
     static final class RevokeToken extends AdministratingCommand {
-        @Parameters(paramLabel = "ID", arity = "1..*", description = "Id of a token, not its text.")
+        @Parameters(
+                paramLabel = "ID",
+                arity = "1..*",
+                description = "Token ID, as shown by 'latchkey tokens list'; not the secret.")
         private List<String> ids = List.of();
 
         @Override
@@ -198,8 +203,8 @@ public final class TokensCommand extends CommandGroup {
             if (ids.stream().anyMatch(id -> id.startsWith("lk_"))) {
                 throw new CliFailure(
                         ExitCode.USAGE,
-                        "nothing was revoked: give the id alone, which 'latchkey tokens list' shows. The whole token is a"
-                                + " secret, and others on this machine can see the arguments of commands");
+                        "nothing was revoked: pass the token ID from 'latchkey tokens list', not the secret. Other users of"
+                                + " this machine can see command arguments");
             }
             for (String id : ids) {
                 send("DELETE", TOKENS + "/" + KeyName.encode(id), null);

@@ -27,11 +27,10 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "users",
         description = {
-            "List, add, change and remove the people and programs that sign in by name.",
-            "Once there is a user, everybody has to sign in. The first one is an administrator. Add"
-                    + " it on the machine of a"
-                    + " server, as root or as the user that runs the server: the command then finds the"
-                    + " administrator's key."
+            "Manage users and service accounts.",
+            "Creating the first user enables authentication, and that user must be an administrator. Create it"
+                    + " on a server's machine, as root or as the server's user, so that the command can read the"
+                    + " admin key."
         },
         subcommands = {
             UsersCommand.ListUsers.class,
@@ -41,18 +40,19 @@ import picocli.CommandLine.Parameters;
             UsersCommand.RemoveUser.class
         },
         footer = {
-            "  latchkey users add ann --role admin    the first one",
+            "  latchkey users add ann --role admin    create the first user",
             "  latchkey users list",
-            "  latchkey users set ann --new-password  when it is lost",
-            "  latchkey users sign-out ben            from all browsers and commands",
+            "  latchkey users set ann --new-password  reset a password",
+            "  latchkey users sign-out ben            end all browser and CLI logins",
             "  latchkey users remove ben"
         })
 public final class UsersCommand extends CommandGroup {
-    private static final String WITH_TOKENS = "Revoke the tokens too that the user has made for applications.";
+    private static final String WITH_TOKENS = "Also revoke the access tokens that the user created for applications.";
     private static final int TOKENS_SHOWN = 10;
 
     private static final String NO_USERS =
-            "there are no users, so everybody who can connect may do everything; the first: latchkey users add NAME --role admin";
+            "authentication is disabled because no users exist; create the first with: latchkey users add NAME"
+                    + " --role admin";
 
     /** The user of that name; a missing node if there is none. */
     private static JsonNode named(String name, JsonNode answer) {
@@ -72,15 +72,15 @@ public final class UsersCommand extends CommandGroup {
 
     @Command(
             name = "add",
-            description = "Make a user; asks for the password twice.",
+            description = "Create a user.%nPrompts for the password twice.",
             footer = {
-                "  latchkey users add ann --role admin                 the first: on the machine of a server",
+                "  latchkey users add ann --role admin                 the first user; run on a server's machine",
                 "  latchkey users add ben --role editor:orders --role service",
                 "  latchkey users add ci --role viewer --password-file secret",
-                "  latchkey users add billing --role service --no-password    signs in by certificate"
+                "  latchkey users add billing --role service --no-password    authenticates with a certificate"
             })
     static final class AddUser extends OfUsers {
-        @Parameters(paramLabel = "NAME", description = "What the user signs in as.")
+        @Parameters(paramLabel = "NAME", description = "User name.")
         private String name = "";
 
         @Option(
@@ -90,13 +90,15 @@ public final class UsersCommand extends CommandGroup {
                 hideParamSyntax = true,
                 paramLabel = "ROLE[,ROLE...]",
                 description =
-                        "What the user may do: viewer, editor, publisher, service or admin; editor:orders and the like for one"
-                                + " namespace; or one of your own ('latchkey roles list'). May be repeated.")
+                        "Role to assign: viewer, editor, publisher, service, admin, a namespace role such as editor:orders,"
+                                + " or a custom role ('latchkey roles list'). Repeatable.")
         private List<String> roles = List.of();
 
         @Option(
                 names = "--no-password",
-                description = "The user signs in by certificate alone, or by tokens that others make for him.")
+                description =
+                        "Create a user without a password, who authenticates only with a client certificate or an access"
+                                + " token.")
         private boolean withoutPassword;
 
         @Mixin
@@ -105,28 +107,29 @@ public final class UsersCommand extends CommandGroup {
         @Override
         protected Answer answer() throws InterruptedException {
             if (withoutPassword && password.given()) {
-                throw misused("give --no-password or --password-file, not both");
+                throw misused("--no-password and --password-file cannot be combined");
             }
             JsonNode before = ask(USERS);
             if (withoutPassword && before.path("users").isEmpty()) {
-                throw misused("the first user needs a password, so that somebody can make the others");
+                throw misused("the first user must have a password, in order to create other users");
             }
             ClientPort port = ClientPort.of(ask(ROLES));
             if (!named(name, before).isMissingNode()) {
                 throw new CliFailure(
                         ExitCode.CONFLICT,
-                        "there is a user " + name + " already; to change it: latchkey users set " + name);
+                        "user " + name + " already exists; to change it, run: latchkey users set " + name);
             }
             Map<String, Object> body = new TreeMap<>(Map.of("roles", roles));
             if (!withoutPassword) {
                 body.put("password", password.of(name));
             }
             JsonNode made = send("PUT", USERS + "/" + KeyName.encode(name), body);
-            Answer answer = new Answer(made, "made " + name + ", who is " + Table.joined(made.path("roles")));
+            Answer answer =
+                    new Answer(made, "created user " + name + " with roles: " + Table.joined(made.path("roles")));
             if (before.path("users").isEmpty()) {
                 answer = answer.noting(
-                        "from now on everybody has to sign in to the admin UI, the HTTP API and these commands: latchkey login"
-                                + " --api " + node());
+                        "the admin UI, HTTP API and CLI now require authentication; sign in with: latchkey login --api "
+                                + node());
             }
             return port.isWideOpen() ? answer.noting(port.warning(node())) : answer;
         }
@@ -134,7 +137,7 @@ public final class UsersCommand extends CommandGroup {
 
     @Command(
             name = "list",
-            description = "List all users with their roles.",
+            description = "List users and their roles.",
             footer = {
                 "  latchkey users list",
                 "  latchkey users list -o json | jq -r '.users[] | select(.disabled) | .name'"
@@ -151,7 +154,7 @@ public final class UsersCommand extends CommandGroup {
 
         static String samePerson(JsonNode user) {
             JsonNode others = user.path("samePerson");
-            return others.isEmpty() ? "" : ", the same person as " + Table.joined(others);
+            return others.isEmpty() ? "" : ", same person as " + Table.joined(others);
         }
 
         private static String state(JsonNode user) {
@@ -162,20 +165,21 @@ public final class UsersCommand extends CommandGroup {
             if (!provider.isEmpty() && !user.path("provider").isNull()) {
                 return "signs in with " + provider;
             }
-            return user.path("hasPassword").asBoolean() ? "active" : "has no password";
+            return user.path("hasPassword").asBoolean() ? "active" : "no password";
         }
     }
 
     @Command(
             name = "remove",
-            description = "Remove a user, whose logins end. Tokens that the user has made for applications go on; the"
-                    + " command tells which, or revokes them too.",
+            description =
+                    "Delete a user and end their logins.%nAccess tokens that the user created for applications stay"
+                            + " valid and are listed, unless you add --with-tokens.",
             footer = {
                 "  latchkey users remove ben",
-                "  latchkey users remove ben --with-tokens   and what ben's applications use"
+                "  latchkey users remove ben --with-tokens   also revoke the tokens that ben created"
             })
     static final class RemoveUser extends OfUsers {
-        @Parameters(paramLabel = "NAME", description = "The user.")
+        @Parameters(paramLabel = "NAME", description = "User name.")
         private String name = "";
 
         @Option(names = "--with-tokens", description = WITH_TOKENS)
@@ -192,19 +196,17 @@ public final class UsersCommand extends CommandGroup {
 
     @Command(
             name = "set",
-            description =
-                    "Change the roles or the password of a user, say who is the same person, or lock the user out for a"
-                            + " while.",
+            description = "Change a user's roles, password, linked identity or status.",
             footer = {
-                "  latchkey users set ben --role viewer      instead of the roles of before",
-                "  latchkey users set ben --disable          until --enable",
-                "  latchkey users set ann --new-password     asks for it twice",
-                "  latchkey users set ann-adm --same-as ann  one can't approve what the other has drafted",
+                "  latchkey users set ben --role viewer      replace the roles",
+                "  latchkey users set ben --disable          undo with --enable",
+                "  latchkey users set ann --new-password     prompt for a new password",
+                "  latchkey users set ann-adm --same-as ann  neither can approve the other's drafts",
                 "  latchkey users set ann --new-password --admin-key-file /var/lib/latchkey/data/admin.key",
-                "                                            when no administrator is left who knows his own"
+                "                                            recover when no administrator can sign in"
             })
     static final class SetUser extends OfUsers {
-        @Parameters(paramLabel = "NAME", description = "The user.")
+        @Parameters(paramLabel = "NAME", description = "User name.")
         private String name = "";
 
         @Option(
@@ -212,28 +214,28 @@ public final class UsersCommand extends CommandGroup {
                 split = ",",
                 hideParamSyntax = true,
                 paramLabel = "ROLE[,ROLE...]",
-                description = "The roles from now on, instead of those of before. May be repeated.")
+                description = "Replace the user's roles. Repeatable.")
         private List<String> roles = List.of();
 
         @Option(
                 names = "--disable",
                 description =
-                        "Let the user in no more. Logins end; tokens that the user has made for applications go on, and the"
-                                + " command tells which.")
+                        "Disable the user and end their logins. Access tokens that the user created for applications stay"
+                                + " valid and are listed.")
         private boolean disable;
 
-        @Option(names = "--enable", description = "Let the user in again.")
+        @Option(names = "--enable", description = "Enable a disabled user.")
         private boolean enable;
 
         @Option(
                 names = "--same-as",
                 paramLabel = "USER",
                 description =
-                        "Another user who is the same person, so that nobody approves his own drafts. NAME itself: nobody"
-                                + " else is. '': found by the names again, as 'users list' shows.")
+                        "Link to another account of the same person, to prevent self-approval of drafts. Pass NAME itself to"
+                                + " unlink, or '' to match accounts by name again.")
         private @Nullable String sameAs;
 
-        @Option(names = "--new-password", description = "Ask for a new password. --password-file includes it.")
+        @Option(names = "--new-password", description = "Prompt for a new password. Implied by --password-file.")
         private boolean newPassword;
 
         @Option(names = "--with-tokens", description = WITH_TOKENS)
@@ -246,17 +248,18 @@ public final class UsersCommand extends CommandGroup {
         protected Answer answer() throws InterruptedException {
             boolean withPassword = newPassword || password.given();
             if (disable && enable) {
-                throw misused("give --disable or --enable, not both");
+                throw misused("--disable and --enable cannot be combined");
             }
             if (!disable && !enable && !withPassword && !withTokens && roles.isEmpty() && sameAs == null) {
                 throw misused(
-                        "say what to change: --role, --disable, --enable, --new-password, --same-as or --with-tokens");
+                        "nothing to change; specify --role, --disable, --enable, --new-password, --same-as or --with-tokens");
             }
             JsonNode before = named(name, ask(USERS));
             if (before.isMissingNode()) {
                 throw new CliFailure(
                         ExitCode.NOT_FOUND,
-                        "there is no user " + name + "; see latchkey users list, or make one: users add");
+                        "user " + name
+                                + " not found; see 'latchkey users list', or create it with 'latchkey users add'");
             }
             Map<String, Object> body = new HashMap<>();
             body.put("disabled", disable || (!enable && before.path("disabled").asBoolean()));
@@ -273,10 +276,10 @@ public final class UsersCommand extends CommandGroup {
                 body.put("password", password.of(name));
             }
             JsonNode now = send("PUT", USERS + "/" + KeyName.encode(name) + withTokens(withTokens), body);
-            String state = now.path("disabled").asBoolean() ? " and is disabled" : "";
+            String state = now.path("disabled").asBoolean() ? ", disabled" : "";
             Answer done = new Answer(
                     now,
-                    "changed " + name + ", who is " + Table.joined(now.path("roles")) + state
+                    "updated user " + name + " with roles: " + Table.joined(now.path("roles")) + state
                             + ListUsers.samePerson(now));
             return disable || withPassword || !roles.isEmpty() ? done.noting(tokensLeft(now)) : done;
         }
@@ -285,22 +288,21 @@ public final class UsersCommand extends CommandGroup {
     @Command(
             name = "sign-out",
             description = {
-                "End all by which somebody is signed in, at once on all servers: browsers, logins and other personal tokens, and"
-                        + " sessions of clients with their locks. It counts for all names of the same person.",
-                "Who knows a password, or is let in by the company's provider, can sign in again, unless you add --disable."
-                        + " Tokens that the person has made for applications go on; the command tells which, or revokes them"
-                        + " too."
+                "Sign a user out everywhere.%nImmediately ends browser logins, CLI logins, personal tokens, and"
+                        + " client sessions with their locks, for all linked accounts of the person.",
+                "The user can sign in again unless you add --disable. Access tokens that the user created for"
+                        + " applications stay valid and are listed, unless you add --with-tokens."
             },
             footer = {
-                "  latchkey users sign-out ann                            a notebook is lost",
-                "  latchkey users sign-out ann --disable --with-tokens    ann has left the company",
-                "  latchkey users sign-out ann --yes                      does not ask if ann has other names"
+                "  latchkey users sign-out ann                            after losing a laptop",
+                "  latchkey users sign-out ann --disable --with-tokens    offboarding",
+                "  latchkey users sign-out ann --yes                      do not prompt about linked accounts"
             })
     static final class SignOutUser extends OfUsers {
-        @Parameters(paramLabel = "NAME", description = "The user, or one of the names of the person.")
+        @Parameters(paramLabel = "NAME", description = "User name, or any linked account of the person.")
         private String name = "";
 
-        @Option(names = "--disable", description = "Let the person in no more, by any name.")
+        @Option(names = "--disable", description = "Also disable all accounts of the person.")
         private boolean disable;
 
         @Option(names = "--with-tokens", description = WITH_TOKENS)
@@ -313,13 +315,13 @@ public final class UsersCommand extends CommandGroup {
         protected Answer answer() throws InterruptedException {
             String others = Table.joined(named(name, ask(USERS)).path("samePerson"));
             if (confirmation.dryRun()) {
-                say("nothing was changed; this signs out " + name + (others.isEmpty() ? "" : ", " + others));
+                say("dry run; this would sign out " + name + (others.isEmpty() ? "" : ", " + others));
                 return Answer.NONE;
             } else if (!others.isEmpty()) { // they may have been found by a name that two people have
                 confirmation.require(
                         this,
-                        "sign out " + name + ", and " + others + " too? They are taken for one person;"
-                                + " if they are not: latchkey users set NAME --same-as NAME.");
+                        "sign out " + name + " and the linked accounts " + others
+                                + "? If they belong to different people, unlink them with: latchkey users set NAME --same-as NAME.");
             }
             JsonNode answer = send(
                     "POST",
@@ -340,7 +342,7 @@ public final class UsersCommand extends CommandGroup {
         @Option(
                 names = {"--password-file", "--new-password-file"},
                 paramLabel = "FILE",
-                description = "File with the user's new password. Default: it is asked for, twice.")
+                description = "File containing the new password. Default: prompt twice.")
         private @Nullable Path file;
 
         boolean given() {
@@ -350,7 +352,7 @@ public final class UsersCommand extends CommandGroup {
         String of(String user) {
             return file != null
                     ? SecretFile.read(file, "the new password")
-                    : Terminal.newPassword(user, "give a file with the new password by --password-file FILE");
+                    : Terminal.newPassword(user, "pass the new password with --password-file FILE");
         }
     }
 
@@ -373,8 +375,8 @@ public final class UsersCommand extends CommandGroup {
         int more = tokens.size() - TOKENS_SHOWN;
         return shown.isEmpty()
                 ? Optional.empty()
-                : Optional.of("tokens of applications go on that "
-                        + user.path("name").asText() + " has made: " + shown
-                        + (more > 0 ? " and " + more + " more" : "") + "; to end them: latchkey tokens revoke ID");
+                : Optional.of("application tokens created by "
+                        + user.path("name").asText() + " are still valid: " + shown
+                        + (more > 0 ? " and " + more + " more" : "") + "; revoke them with: latchkey tokens revoke ID");
     }
 }

@@ -52,39 +52,43 @@ import picocli.CommandLine.Parameters;
         name = "backup",
         sortOptions = false,
         description = {
-            "Save everything that a running cluster holds in a file: configuration with its history, znodes, locks, users.",
-            "It is as of one transaction, the last one before the command. The file gets its name only after it has been"
-                    + " read back whole, and only its owner can read it. Any server can be asked; clients don't notice."
+            "Save a backup of a running cluster.",
+            "The backup contains all configuration, history, znodes, locks and users as of one transaction. It"
+                    + " is verified before it gets its final name, and only its owner can read it. Any server can provide"
+                    + " it, without affecting clients."
         },
         footer = {
             "  latchkey backup latchkey.backup",
-            "  latchkey backup /var/backups/latchkey --keep 14      each day, by cron",
-            "  latchkey backup latchkey.backup --data-dir DIR       of the one disk that is left",
-            "  latchkey backup - | age -r KEY > latchkey.age        encrypted before it is on a disk",
+            "  latchkey backup /var/backups/latchkey --keep 14      for a daily cron job",
+            "  latchkey backup latchkey.backup --data-dir DIR       from the disk of a stopped server",
+            "  latchkey backup - | age -r KEY > latchkey.age        encrypt it before it is stored",
             "",
-            "'latchkey restore' takes the file."
+            "Restore it with 'latchkey restore'."
         })
 public final class BackupCommand extends PrintingCommand {
     @Parameters(
             paramLabel = "FILE",
-            description = "Where to save it; an older backup there is replaced. In a directory that exists, each gets a"
-                    + " name with the time. '-' is standard output.")
+            description =
+                    "Destination file, which replaces an existing backup. For an existing directory, the file name"
+                            + " includes the time. '-' writes to standard output.")
     private Path named = Path.of("");
 
     @Option(
             names = "--keep",
             paramLabel = "N",
-            description = "Keep the newest N in the directory, and delete older ones that this command has made.")
+            description = "Retain the newest N backups in the directory and delete older ones.")
     private @Nullable Integer keep;
 
     @Option(
             names = "--data-dir",
             paramLabel = "DIR",
-            description =
-                    "Take it from the data directory of a server that has stopped, where no cluster runs any more.")
+            description = "Read from the data directory of a stopped server instead of a running cluster.")
     private @Nullable Path dataDir;
 
-    @Option(names = "--data-log-dir", paramLabel = "DIR", description = "Where that server's journal is, if elsewhere.")
+    @Option(
+            names = "--data-log-dir",
+            paramLabel = "DIR",
+            description = "That server's journal directory, if it is separate.")
     private @Nullable Path logDir;
 
     @Mixin
@@ -96,10 +100,10 @@ public final class BackupCommand extends PrintingCommand {
     @Override
     protected int run() throws InterruptedException, IOException {
         if (keep != null && keep < 1) {
-            throw misused("--keep is at least 1");
+            throw misused("--keep must be at least 1");
         }
         if (keep != null && !Files.isDirectory(named)) {
-            throw misused("--keep is for a directory that exists, and " + named + " is none");
+            throw misused("--keep requires an existing directory, but " + named + " is not one");
         }
         return named.toString().equals("-") ? pass() : save(new BackupTarget(named, Instant.now()));
     }
@@ -151,7 +155,7 @@ public final class BackupCommand extends PrintingCommand {
             target.abandon();
         }
         if (replaces) {
-            say("this backup has taken the place of the one that was there; to keep older ones, name a directory");
+            say("replaced the existing backup; to retain older backups, specify a directory");
         }
         List<Path> old = keep == null ? List.of() : target.keep(keep);
         long bytes = Files.size(target.file);
@@ -162,7 +166,7 @@ public final class BackupCommand extends PrintingCommand {
                 .put("znodes", tree.nodeCount())
                 .put("deleted", old.size());
         List<String> lines = new ArrayList<>(List.of(String.format(
-                "%,d znodes, as of transaction 0x%x, are in %s (%,d KiB)",
+                "saved %,d znodes as of transaction 0x%x to %s (%,d KiB)",
                 tree.nodeCount(), tree.zxid(), target.file, (bytes + 1023) >> 10)));
         old.forEach(path -> lines.add("deleted " + path));
         return print(new Answer(json, lines));
@@ -189,10 +193,10 @@ public final class BackupCommand extends PrintingCommand {
             file = (folder ? named.resolve("latchkey-" + TIME.format(now) + ".backup") : named).toAbsolutePath();
             unfinished = file.resolveSibling(file.getFileName() + ".part");
             if (!Files.isDirectory(folder())) {
-                throw new IOException("there is no directory " + folder() + ": make it first");
+                throw new IOException("directory " + folder() + " does not exist; create it first");
             }
             if (Files.exists(file) && !isBackup(file)) {
-                throw new IOException(file + " is there already and is no backup: give another name, or delete it");
+                throw new IOException(file + " exists and is not a backup; choose another name or delete it");
             }
         }
 
@@ -214,8 +218,9 @@ public final class BackupCommand extends PrintingCommand {
                 return Files.createFile(
                         unfinished, Rights.of(file, "rw-------")); // its rights are set before it has content
             } catch (FileSystemException e) { // often without a word but the file's name
-                String why = e instanceof NoSuchFileException ? "none can be made there" : FileTrouble.why(e);
-                throw new IOException("cannot make a file in " + folder() + ": " + why, e);
+                String why =
+                        e instanceof NoSuchFileException ? "the file system does not allow it" : FileTrouble.why(e);
+                throw new IOException("cannot create a file in " + folder() + ": " + why, e);
             }
         }
 
@@ -332,12 +337,12 @@ public final class BackupCommand extends PrintingCommand {
                     long now = Files.size(file);
                     quiet = now == bytes ? quiet + LOOK_SECONDS : 0;
                     bytes = now;
-                    progress.accept(String.format("%,d KiB so far", bytes >> 10));
+                    progress.accept(String.format("%,d KiB downloaded", bytes >> 10));
                 } catch (ExecutionException e) {
                     throw e.getCause() instanceof IOException cause ? cause : new IOException(e.getCause());
                 }
             }
-            throw new IOException("nothing has come for " + QUIET_SECONDS + " s");
+            throw new IOException("no data received for " + QUIET_SECONDS + " s");
         }
     }
 }

@@ -13,12 +13,12 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "leader",
-        description = "Show who leads; 'transfer' hands leadership to another server.",
+        description = "Show the leader, or transfer leadership.",
         synopsisSubcommandLabel = "[COMMAND]",
         subcommands = LeaderCommand.Transfer.class,
         footer = {
             "  latchkey leader",
-            "  latchkey leader transfer             to the server that lacks least",
+            "  latchkey leader transfer             to the most up-to-date follower",
             "  latchkey leader transfer --to 2"
         })
 public final class LeaderCommand extends ApiCommand {
@@ -26,7 +26,7 @@ public final class LeaderCommand extends ApiCommand {
     protected Answer answer() throws InterruptedException {
         JsonNode answer = client().get("/cluster");
         if (!asJson() && answer.path("leader").asInt(-1) < 0) {
-            throw new CliFailure(ExitCode.UNAVAILABLE, "nobody leads at the moment");
+            throw new CliFailure(ExitCode.UNAVAILABLE, "the cluster currently has no leader");
         }
         return leading(ApiClient.object()
                 .put("leader", answer.path("leader").asInt())
@@ -36,22 +36,25 @@ public final class LeaderCommand extends ApiCommand {
     private static Answer leading(JsonNode answer) {
         return new Answer(
                 answer,
-                "server " + answer.path("leader").asText() + " leads, epoch "
+                "server " + answer.path("leader").asText() + " is the leader, epoch "
                         + answer.path("epoch").asText());
     }
 
     @Command(
             name = "transfer",
             description = {
-                "Hand leadership to another server that has a vote and is up to date, and wait until it serves. No election"
-                        + " is needed and no request fails."
+                "Transfer leadership to an up-to-date voting member.%nWaits until the new leader is serving. No"
+                        + " election is needed and no request fails."
             },
             footer = {
-                "  latchkey leader transfer             to the server that lacks least",
+                "  latchkey leader transfer             to the most up-to-date follower",
                 "  latchkey leader transfer --to 2"
             })
     static final class Transfer extends AdministratingCommand {
-        @Option(names = "--to", paramLabel = "ID", description = "Id of the server that is to lead.")
+        @Option(
+                names = "--to",
+                paramLabel = "ID",
+                description = "ID of the new leader. Default: the most up-to-date follower.")
         private @Nullable Integer to;
 
         @Override

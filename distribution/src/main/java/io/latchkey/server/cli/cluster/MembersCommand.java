@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "members",
-        description = "Show who belongs to the cluster; the subcommands change it while it serves.",
+        description = "List, add or remove cluster members.%nMembership changes do not interrupt service.",
         synopsisSubcommandLabel = "[COMMAND]",
         subcommands = {
             MembersCommand.AddMembers.class,
@@ -32,12 +32,12 @@ import picocli.CommandLine.Parameters;
         },
         footer = {
             "  latchkey members",
-            "  latchkey members add 4=d.example:2888  when server 4 runs already",
+            "  latchkey members add 4=d.example:2888  start server 4 first",
             "  latchkey members add 5=e.example:2888 --observer",
             "  latchkey members remove 2",
             "  latchkey members set 1=a.example:2888 3=c.example:2888 4=d.example:2888",
             "",
-            "Until the cluster changes for the first time, it is what peers.servers says."
+            "Until the first membership change, the members are those in peers.servers."
         })
 public final class MembersCommand extends ApiCommand {
     private static final String PATH = "/cluster/members";
@@ -51,12 +51,12 @@ public final class MembersCommand extends ApiCommand {
     private static Answer told(JsonNode answer) {
         List<String> lines = new ArrayList<>(Table.of(
                         "SERVER=serverId, KIND, WEIGHT, ROLE, STATE, ACKNOWLEDGED=ackedZxid, ADDRESS, CLIENTS")
-                .with("KIND", member -> KINDS.getOrDefault(member.path("kind").asText(), "no member"))
+                .with("KIND", member -> KINDS.getOrDefault(member.path("kind").asText(), "not a member"))
                 .with("ROLE", StatusCommand::role)
                 .rows(answer.path("members"))
                 .lines());
         if (answer.path("changing").asBoolean()) {
-            lines.add("a change is under way");
+            lines.add("a membership change is in progress");
         }
         return new Answer(answer, lines);
     }
@@ -64,39 +64,35 @@ public final class MembersCommand extends ApiCommand {
     @Command(
             name = "add",
             description = {
-                "Add servers, or change address, kind or weight of some. Start a new server first, with"
-                        + " a peers.servers that"
-                        + " names it and the others: it gets a vote only when it is up to date."
+                "Add members, or change their address, kind or weight.%nStart a new server first, with a"
+                        + " peers.servers that lists it and the existing members. It becomes a voter once it has caught up."
             },
             footer = {
                 "  latchkey members add 4=d.example:2888",
-                "  latchkey members add 4=d.example:2888 5=e.example:2888  two in one step",
-                "  latchkey members add 6=f.example:2888 --observer        follows, has no vote",
+                "  latchkey members add 4=d.example:2888 5=e.example:2888  add two atomically",
+                "  latchkey members add 6=f.example:2888 --observer        add a non-voting member",
                 "  latchkey members add 1=a.example:2888 --weight 2"
             })
     static final class AddMembers extends MembersChange {
-        @Parameters(
-                paramLabel = "ID=HOST:PORT",
-                arity = "1..*",
-                description = "Id of a server, and where it listens for the others.")
+        @Parameters(paramLabel = "ID=HOST:PORT", arity = "1..*", description = "Server ID and peer address.")
         private List<String> servers = List.of();
 
-        @Option(names = "--observer", description = "They follow without a vote.")
+        @Option(names = "--observer", description = "Add the servers as non-voting observers.")
         private boolean observer;
 
-        @Option(names = "--weight", paramLabel = "N", description = "How much the vote of each counts. Default: 1.")
+        @Option(names = "--weight", paramLabel = "N", description = "Voting weight of each server. Default: 1.")
         private int weight = -1;
 
         @Option(
                 names = "--clients",
                 paramLabel = "[HOST:]PORT",
-                description = "Where clients connect, for those who read it from the cluster; of one server.")
+                description = "Client address to advertise. Valid only for a single server.")
         private String clients = "";
 
         @Override
         protected Answer answer() throws InterruptedException {
             if (!clients.isEmpty() && servers.size() > 1) {
-                throw misused("--clients is the address of one server: add the servers one by one");
+                throw misused("--clients applies to a single server; add the servers one at a time");
             }
             String more = (observer ? " observer" : "")
                     + (weight >= 0 ? " weight=" + weight : "")
@@ -108,15 +104,15 @@ public final class MembersCommand extends ApiCommand {
     @Command(
             name = "remove",
             description = {
-                "Remove servers. When the command ends they count no more and may be switched off. The leader may be among"
-                        + " them: it hands over first."
+                "Remove members from the cluster.%nThe servers can be shut down when the command returns. If one of"
+                        + " them is the leader, it transfers leadership first."
             },
             footer = {
                 "  latchkey members remove 2",
-                "  latchkey members remove 4 5 --api localhost:8081      ask a server that stays"
+                "  latchkey members remove 4 5 --api localhost:8081      send the request to a remaining member"
             })
     static final class RemoveMembers extends AdministratingCommand {
-        @Parameters(paramLabel = "ID", arity = "1..*", description = "Id of a server.")
+        @Parameters(paramLabel = "ID", arity = "1..*", description = "Server ID.")
         private List<Integer> ids = List.of();
 
         @Override
@@ -140,8 +136,7 @@ public final class MembersCommand extends ApiCommand {
                     .collect(Collectors.toCollection(TreeSet::new));
             for (int id : ids) {
                 if (!members.contains(id)) {
-                    throw new CliFailure(
-                            "server " + id + " is no member, and nothing was changed: members are " + members);
+                    throw new CliFailure("server " + id + " is not a member; nothing was changed. Members: " + members);
                 }
             }
         }
@@ -149,10 +144,7 @@ public final class MembersCommand extends ApiCommand {
 
     @Command(
             name = "set",
-            description = {
-                "Make these the members, in one step: those that are missing are removed, new ones added. New voters must"
-                        + " run and be up to date."
-            },
+            description = {"Replace the member list atomically.%nNew voters must be running and up to date."},
             footer = {
                 "  latchkey members set 1=a.example:2888 2=b.example:2888 4=d.example:2888",
                 "  latchkey members set 1=a.example:2888 \"4=d.example:2888 observer\""
@@ -162,14 +154,14 @@ public final class MembersCommand extends ApiCommand {
                 paramLabel = "ID=HOST:PORT",
                 arity = "1..*",
                 description =
-                        "All servers, each written as in peers.servers: observer, weight=N, clients=[HOST:]PORT may"
-                                + " follow after spaces.")
+                        "All members, in the format of peers.servers. Each can be followed by observer, weight=N or"
+                                + " clients=[HOST:]PORT, separated by spaces.")
         private List<String> servers = List.of();
 
         @Override
         protected Answer answer() throws InterruptedException {
             if (servers.stream().anyMatch(server -> server.matches(".*,\\s*\\d+=.*"))) {
-                throw misused("write the servers with spaces between them, not commas");
+                throw misused("separate the servers with spaces, not commas");
             }
             return change("PUT", "members", servers);
         }
@@ -194,7 +186,7 @@ public final class MembersCommand extends ApiCommand {
         private static ObjectNode member(String text) {
             Matcher server = SERVER.matcher(text.strip());
             if (!server.matches()) {
-                throw wrong(text, "a server is ID=HOST:PORT, as 4=d.example:2888");
+                throw wrong(text, "a server must have the form ID=HOST:PORT, such as 4=d.example:2888");
             }
             try {
                 ServerEntry entry = ServerEntry.parse(server.group(2));

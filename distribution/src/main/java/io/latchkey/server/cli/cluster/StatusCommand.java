@@ -18,14 +18,15 @@ import picocli.CommandLine.Command;
 
 @Command(
         name = "status",
-        description = "Show who leads and how each node is doing; any node knows of all.",
+        description = "Show the leader and the health of each server.",
         footer = {
             "  latchkey status",
-            "  latchkey status --api localhost:8080,localhost:8081,localhost:8082  ask each",
+            "  latchkey status --api localhost:8080,localhost:8081,localhost:8082  query each server",
             "",
-            "Without TLS a node's HTTP API answers on its own machine only: run this there, or by ssh.",
+            "Without TLS, a server's HTTP API listens only on loopback; run this command on that machine or over"
+                    + " SSH.",
             "",
-            "Exit codes: 0 all nodes that were asked serve, 2 wrong usage, 5 at least one does not."
+            "Exit codes: 0 all queried servers are serving, 2 usage error, 5 at least one is not."
         })
 public final class StatusCommand extends ApiCommand {
     @Override
@@ -49,7 +50,7 @@ public final class StatusCommand extends ApiCommand {
             }
         } catch (CliFailure e) {
             String trouble = e.exitCode() == ExitCode.NOT_FOUND // but every server has a status
-                    ? "there is no API of Latchkey at " + node + "; write --api http://HOST:PORT, without a path"
+                    ? "no Latchkey API found at " + node + "; use --api http://HOST:PORT without a path"
                     : String.valueOf(e.getMessage());
             say(trouble);
             answer.put("error", trouble).put("reached", e.exitCode() != ExitCode.UNAVAILABLE);
@@ -85,8 +86,8 @@ public final class StatusCommand extends ApiCommand {
         for (JsonNode a : answers) {
             for (JsonNode trouble : a.path("attention")) {
                 lines.add("");
-                lines.add(Table.printable(
-                        "node " + a.path("serverId").asText() + " needs attention: " + trouble.asText()));
+                lines.add(
+                        Table.printable("WARNING: server " + a.path("serverId").asText() + ": " + trouble.asText()));
             }
         }
         return lines;
@@ -97,7 +98,7 @@ public final class StatusCommand extends ApiCommand {
         if (answers.findValue("room") == null) {
             return; // an earlier release
         }
-        Table rooms = new Table("NODE", "ROOM FOR", "IN USE", "OF", "PERCENT");
+        Table rooms = new Table("NODE", "RESOURCE", "IN USE", "OF", "PERCENT");
         List<String> heaps = new ArrayList<>();
         for (JsonNode answer : answers) {
             String node = answer.path("serverId").asText();
@@ -124,8 +125,8 @@ public final class StatusCommand extends ApiCommand {
                     .map(share -> share.getKey() + " " + share.getValue().asLong() / Room.MB)
                     .collect(Collectors.joining(", "));
             if (!shares.isEmpty()) {
-                heaps.add("node " + node + " has " + room.path("heapBytes").asLong() / Room.MB
-                        + " MB of heap, at most for: " + shares);
+                heaps.add("server " + node + " heap: " + room.path("heapBytes").asLong() / Room.MB
+                        + " MB; budgets in MB: " + shares);
             }
         }
         lines.add("");
@@ -170,7 +171,7 @@ public final class StatusCommand extends ApiCommand {
     }
 
     private static String state(JsonNode server) {
-        return server.path("state").asText() + (server.path("diskHangs").asBoolean() ? ", DISK HANGS" : "");
+        return server.path("state").asText() + (server.path("diskHangs").asBoolean() ? ", DISK STALLED" : "");
     }
 
     private static String behind(JsonNode server) {
@@ -182,7 +183,7 @@ public final class StatusCommand extends ApiCommand {
         return switch (server.path("role").asText()) {
             case "LEADING" -> "leader";
             case "FOLLOWING" -> server.path("kind").asText().equals("OBSERVER") ? "observer" : "follower";
-            case "LOOKING" -> "looking for a leader";
+            case "LOOKING" -> "electing a leader";
             default -> "unknown";
         };
     }

@@ -60,9 +60,8 @@ public abstract class AdministratingCommand extends ApiCommand {
         @Option(
                 names = "--admin-key-file",
                 paramLabel = "FILE",
-                description =
-                        "File with the administrator's key. Default: $$LATCHKEY_ADMIN_KEY_FILE, else the one that the node"
-                                + " has made for itself, if you may read it.")
+                description = "File containing the admin key. Default: $$LATCHKEY_ADMIN_KEY_FILE, then the key that the"
+                        + " local server generated, if it is readable.")
         private @Nullable Path file;
 
         /** Sends what is for administrators, with a body in JSON, as {@link ApiClient#send} does. */
@@ -85,8 +84,8 @@ public abstract class AdministratingCommand extends ApiCommand {
                         ? e
                         : new CliFailure(
                                 e.exitCode(),
-                                e.getMessage() + "; on the server's machine also --admin-key-file FILE, with admin.key"
-                                        + " in the data directory");
+                                e.getMessage()
+                                        + "; on the server's machine you can also pass --admin-key-file with admin.key from the data directory");
             }
         }
 
@@ -94,11 +93,11 @@ public abstract class AdministratingCommand extends ApiCommand {
             try {
                 String key = Files.readString(file).strip();
                 if (key.isEmpty() || !AdminKey.fits(key)) {
-                    throw new CliFailure("there is no key in " + file + ": " + AdminKey.EXPECTED);
+                    throw new CliFailure(file + " does not contain a valid admin key: " + AdminKey.EXPECTED);
                 }
                 return key;
             } catch (IOException e) {
-                throw new CliFailure("cannot read the administrator's key in " + file + ": " + FileTrouble.why(e));
+                throw new CliFailure("cannot read the admin key from " + file + ": " + FileTrouble.why(e));
             }
         }
     }

@@ -164,21 +164,22 @@ public final class ApiClient {
                 trouble = new CliFailure(ExitCode.UNAVAILABLE, untrusted(node, e));
                 continue; // the request was not sent yet
             } catch (HttpConnectTimeoutException e) {
-                trouble = new CliFailure(ExitCode.UNAVAILABLE, "no connection to " + node + " in time");
+                trouble = new CliFailure(ExitCode.UNAVAILABLE, "timed out connecting to " + node);
                 continue;
             } catch (ConnectException e) {
                 if (node.equals(nodes.get(0))
                         && e.getCause() instanceof ConnectException cause
                         && cause.getCause() instanceof UnresolvedAddressException) {
                     trouble = new CliFailure(
-                            ExitCode.UNAVAILABLE, "the host " + node.getHost() + " of " + node + " is not known here");
+                            ExitCode.UNAVAILABLE, "cannot resolve host " + node.getHost() + " of " + node);
                 }
                 continue; // tries the next node; an error of a node that was reached is more useful than this one
             } catch (HttpTimeoutException e) {
-                trouble = unknown(question, node + " does not answer within " + wait.toSeconds() + " s");
+                trouble = unknown(question, node + " did not respond within " + wait.toSeconds() + " s");
             } catch (IOException e) {
                 trouble = unknown(
-                        question, node + ": the connection broke (" + e.getMessage() + ")" + otherScheme(node, e));
+                        question,
+                        "connection to " + node + " was lost (" + e.getMessage() + ")" + otherScheme(node, e));
             } catch (CliFailure e) {
                 trouble = e;
             }
@@ -193,15 +194,17 @@ public final class ApiClient {
     private static String otherScheme(URI node, IOException failure) {
         String why = String.valueOf(failure.getMessage());
         if ("http".equals(node.getScheme()) && why.contains("received no bytes")) {
-            return "; is this the port for HTTP? If it has TLS, its address begins with https://";
+            return "; check that this is the HTTP port, and use https:// if it has TLS enabled";
         }
         return why.contains("plaintext connection")
-                ? "; this port has no TLS: write http://" + node.getAuthority()
+                ? "; this port does not use TLS, so use http://" + node.getAuthority()
                 : "";
     }
 
     private static CliFailure unknown(boolean question, String why) {
-        return new CliFailure(ExitCode.UNAVAILABLE, question ? why : why + "; the change may have been made or not");
+        return new CliFailure(
+                ExitCode.UNAVAILABLE,
+                question ? why : why + "; the change may have been applied, so check before retrying");
     }
 
     /** Starts a request that accepts JSON. */
@@ -215,29 +218,27 @@ public final class ApiClient {
 
     /** @param asked all of them, since none is better than another */
     static String nobody(List<URI> asked) {
-        return "nothing listens at "
-                + asked.stream().map(URI::toString).collect(Collectors.joining(", nor at "))
-                + "; give the address of a server with --api, or start one to try it: bin/latchkey dev";
+        return "cannot connect to " + asked.stream().map(URI::toString).collect(Collectors.joining(" or "))
+                + "; specify a server with --api, or start a local one with: bin/latchkey dev";
     }
 
     /** Why there is no connection by TLS. */
     static String untrusted(URI node, SSLHandshakeException failure) {
-        String why = "no connection by TLS to " + node + " (" + HandshakeTrouble.why(failure) + ")";
+        String why = "TLS handshake with " + node + " failed (" + HandshakeTrouble.why(failure) + ")";
         return why.contains(REFUSED) ? why + refusedBy("http.tlsAuthority") : why + whatHelps(why);
     }
 
     /** What to do when a command has refused what the server shows. */
     public static String whatHelps(String why) {
         return why.contains(HandshakeTrouble.SHOWN_EXPIRED)
-                ? "; put a new one in its place on the server, which reads it by itself"
-                : "; give the certificate that signed the server's with --ca FILE, and use a host name"
-                        + " that the server's certificate has";
+                ? "; replace the certificate file on the server, which reloads it automatically"
+                : "; pass the CA certificate with --ca FILE, and use a host name listed in the server's certificate";
     }
 
     /** What to do when a server has refused TLS. The setting names whom the server trusts. */
     public static String refusedBy(String setting) {
-        return ": the server refuses it; give a certificate by --cert FILE that the server's " + setting
-                + " has signed, and that is neither out of date nor revoked";
+        return ": the server rejected the connection; pass a client certificate with --cert FILE that is signed by"
+                + " the CA in the server's " + setting + " and is neither expired nor revoked";
     }
 
     private static JsonNode answer(URI node, HttpResponse<String> response) {
@@ -256,8 +257,8 @@ public final class ApiClient {
         try {
             return JSON.readTree(text);
         } catch (JsonProcessingException e) {
-            throw new CliFailure(response.uri() + " answers " + response.statusCode()
-                    + " with something that is no JSON; is this a Latchkey node?");
+            throw new CliFailure(response.uri() + " returned status " + response.statusCode()
+                    + " with a body that is not JSON; check that it is a Latchkey server");
         }
     }
 
@@ -294,6 +295,6 @@ public final class ApiClient {
         String longest = hours > 0 ? hours + "h" : TimeUnit.MILLISECONDS.toSeconds(longestMs) + "s";
         return new CliFailure(
                 ExitCode.CONFLICT,
-                "a token that a token has made ends with it: give --expires " + longest + " or less");
+                "a token cannot outlive the token that creates it; use --expires " + longest + " or less");
     }
 }

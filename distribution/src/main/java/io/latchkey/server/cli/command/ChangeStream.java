@@ -93,13 +93,13 @@ public final class ChangeStream {
                 if (read(lines, consumer)) {
                     return;
                 }
-                trouble = "the server ended the stream or fell silent";
+                trouble = "the event stream was closed or timed out";
             } catch (ExecutionException | TimeoutException e) {
                 trouble = unreachable(e);
             } finally {
                 lines.cancel();
             }
-            notes.accept(trouble + "; trying again");
+            notes.accept(trouble + "; retrying");
             node = (node + 1) % client.nodes.size();
             TimeUnit.MILLISECONDS.sleep(pauseMillis);
             pauseMillis = Math.min(PAUSE_MILLIS_MAX, pauseMillis * 2);
@@ -129,7 +129,7 @@ public final class ChangeStream {
             throw e;
         }
         if (everConnected) {
-            notes.accept("connected again to " + client.nodes.get(node));
+            notes.accept("reconnected to " + client.nodes.get(node));
         } else {
             onConnection.run();
         }
@@ -189,7 +189,7 @@ public final class ChangeStream {
                 : cause instanceof SSLHandshakeException untrusted
                         ? ApiClient.untrusted(asked, untrusted)
                         : cause instanceof TimeoutException || cause instanceof HttpTimeoutException
-                                ? asked + " does not answer"
+                                ? asked + " is not responding"
                                 : asked + ": " + cause.getMessage();
         boolean lastNode = node == client.nodes.size() - 1;
         if (!everConnected && lastNode && System.nanoTime() - beginNanos >= lookNanos) {
@@ -212,7 +212,7 @@ public final class ChangeStream {
     /** Why everything has to be read again, after a {@code resync}. */
     public static String reason(Event resync) {
         return content(resync).path("replaced").asBoolean()
-                ? "the servers have other data than before, as after a restored backup"
+                ? "the cluster's data was replaced, for example by restoring a backup"
                 : "changes may have been missed";
     }
 
@@ -221,7 +221,7 @@ public final class ChangeStream {
         try {
             return ApiClient.JSON.readTree(event.data());
         } catch (JsonProcessingException e) {
-            throw new CliFailure("the server sent an event that is no JSON: " + event.data());
+            throw new CliFailure("the server sent an event that is not valid JSON: " + event.data());
         }
     }
 
@@ -324,7 +324,7 @@ public final class ChangeStream {
 
         private void append(String value) {
             if (data.length() + value.length() > DATA_CHARACTERS_MAX) {
-                throw new CliFailure("the server sent an event above " + DATA_CHARACTERS_MAX + " characters");
+                throw new CliFailure("the server sent an event longer than " + DATA_CHARACTERS_MAX + " characters");
             }
             if (any) {
                 data.append('\n');

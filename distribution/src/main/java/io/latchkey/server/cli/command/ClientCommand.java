@@ -108,10 +108,10 @@ public abstract class ClientCommand implements Callable<Integer> {
      * @throws CliFailure if the answer is not yes
      */
     protected final void confirm(String question) {
-        say(question + " Type yes:");
+        say(question + " Type 'yes' to confirm:");
         Scanner answer = new Scanner(context().stdin(), StandardCharsets.UTF_8);
         if (!answer.hasNextLine() || !answer.nextLine().strip().equals("yes")) {
-            throw new CliFailure("not confirmed (yes, or --yes): nothing was changed");
+            throw new CliFailure("not confirmed, so nothing was changed; type 'yes' or pass --yes");
         }
     }
 
@@ -127,10 +127,10 @@ public abstract class ClientCommand implements Callable<Integer> {
     public static final class Confirmation {
         @Option(
                 names = {"-y", "--yes"},
-                description = "Do not ask.")
+                description = "Do not prompt for confirmation.")
         private boolean confirmed;
 
-        @Option(names = "--dry-run", description = "Only show what would be done.")
+        @Option(names = "--dry-run", description = "Show what would change without changing anything.")
         private boolean dryRun;
 
         public boolean dryRun() {
@@ -152,7 +152,7 @@ public abstract class ClientCommand implements Callable<Integer> {
         protected final int run() {
             List<String> words = new ArrayList<>(spec().subcommands().keySet());
             String last = words.remove(words.size() - 1);
-            throw misused("say what to do: " + String.join(", ", words) + " or " + last);
+            throw misused("missing subcommand: " + String.join(", ", words) + " or " + last);
         }
     }
 
@@ -167,8 +167,8 @@ public abstract class ClientCommand implements Callable<Integer> {
                 hideParamSyntax = true,
                 defaultValue = DEFAULT_API,
                 description =
-                        "HTTP API of the nodes, tried in this order. Default: $$LATCHKEY_API, else that of the servers in"
-                                + " $$LATCHKEY_SERVER, else " + DEFAULT_API + ".")
+                        "HTTP API URLs of the servers, tried in order. Default: $$LATCHKEY_API, then the servers in"
+                                + " $$LATCHKEY_SERVER, then " + DEFAULT_API + ".")
         private List<String> urls = List.of(DEFAULT_API);
 
         @Mixin
@@ -277,7 +277,8 @@ public abstract class ClientCommand implements Callable<Integer> {
 
         private static CliFailure wrong(String text) {
             return new CliFailure(
-                    ExitCode.USAGE, "'" + withoutPassword(text) + "' is no URL of an HTTP API, like " + DEFAULT_API);
+                    ExitCode.USAGE,
+                    "invalid HTTP API URL '" + withoutPassword(text) + "'; expected a URL such as " + DEFAULT_API);
         }
     }
 }

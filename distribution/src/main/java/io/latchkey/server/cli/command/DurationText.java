@@ -24,7 +24,7 @@ public final class DurationText implements ITypeConverter<Duration> {
             return Duration.parse(text);
         } catch (DateTimeParseException e) {
             String what = text.matches("\\d+") ? "' has no unit" : "' is not a duration";
-            throw new TypeConversionException("'" + text + what + "; write it like 250ms, 30s, 5m, 1h or 7d");
+            throw new TypeConversionException("'" + text + what + "; use a form such as 250ms, 30s, 5m, 1h or 7d");
         }
     }
 

@@ -24,8 +24,7 @@ public final class ExitCode {
 
     /** The exit codes, for the end of every command's help. */
     public static final String HELP =
-            "Exit codes: 0 done, 1 failed, 2 wrong usage, 3 not found, 4 another version than expected,"
-                    + " 5 no node answers.";
+            "Exit codes: 0 success, 1 failure, 2 usage error, 3 not found, 4 conflict, 5 no server reachable.";
 
     private ExitCode() {}
 }

@@ -100,8 +100,7 @@ public record KeptLogins(@Nullable Path file) {
     /** @throws CliFailure if there is no place for the file */
     public Path place() {
         if (file == null) {
-            throw new CliFailure(
-                    "there is no home directory to keep the login in: name a file by $LATCHKEY_LOGIN_FILE");
+            throw new CliFailure("cannot store the login without a home directory; set $LATCHKEY_LOGIN_FILE");
         }
         return file;
     }
@@ -114,13 +113,13 @@ public record KeptLogins(@Nullable Path file) {
             if (ApiClient.JSON.readTree(Files.readString(file)) instanceof ObjectNode logins) {
                 return logins;
             }
-            throw new IOException("it is no JSON object");
+            throw new IOException("not a JSON object");
         } catch (NoSuchFileException e) {
             return ApiClient.object();
         } catch (IOException e) {
             // without the text of the parser, which could have a token in it
-            throw new CliFailure("cannot read " + file + " (" + e.getClass().getSimpleName()
-                    + "), where 'latchkey login' keeps its tokens: delete it, then log in again");
+            throw new CliFailure("cannot read the login file " + file + " ("
+                    + e.getClass().getSimpleName() + "); delete it and run 'latchkey login' again");
         }
     }
 
@@ -140,7 +139,7 @@ public record KeptLogins(@Nullable Path file) {
                 BusyFiles.delete(fresh);
             }
         } catch (IOException e) {
-            throw new CliFailure("cannot keep the login in " + to + ": " + e);
+            throw new CliFailure("cannot write the login file " + to + ": " + e);
         }
     }
 }

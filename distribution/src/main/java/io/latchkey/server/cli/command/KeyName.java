@@ -22,14 +22,14 @@ public record KeyName(String namespace, String key) {
     public static KeyName parse(String text) {
         KeyName name = parsePrefix(text);
         if (name.key().isEmpty()) {
-            throw wrong(text, "names no key: give NAMESPACE/KEY, like orders/pool.max");
+            throw wrong(text, "is missing the key; expected NAMESPACE/KEY, such as orders/pool.max");
         }
         if (name.key().endsWith("/")) {
             throw strayed(text);
         }
         String problem = new ConfigKey(name.namespace(), name.key()).problem();
         if (problem != null) {
-            throw wrong(text, "can't be a key: " + problem);
+            throw wrong(text, "is not a valid key: " + problem);
         }
         return name;
     }
@@ -44,7 +44,7 @@ public record KeyName(String namespace, String key) {
         }
         String problem = ConfigKey.namespaceProblem(namespace);
         if (problem != null) {
-            throw wrong(text, "names no namespace: " + problem);
+            throw wrong(text, "is not a valid namespace: " + problem);
         }
         return new KeyName(namespace, slash < 0 ? "" : path.substring(slash + 1));
     }
@@ -52,7 +52,7 @@ public record KeyName(String namespace, String key) {
     private static CliFailure strayed(String text) {
         String path = text.startsWith(ROOT) ? text.substring(ROOT.length()) : text;
         String clean = path.replaceAll("/+", "/").replaceAll("^/|/$", "");
-        return wrong(text, "has a slash too many: write " + (clean.isEmpty() ? "NAMESPACE/KEY" : clean));
+        return wrong(text, "has an extra slash; use " + (clean.isEmpty() ? "NAMESPACE/KEY" : clean));
     }
 
     private static CliFailure wrong(String text, String why) {

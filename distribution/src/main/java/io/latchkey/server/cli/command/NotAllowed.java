@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The server lets the caller do something no more, or not yet. */
@@ -30,7 +31,7 @@ public class NotAllowed extends CliFailure {
 
     /**
      * @param node    that refuses the caller
-     * @param keyFile where the administrator's key is that would be enough, as the node says; empty if it does not say
+     * @param keyFile where the admin key is that would be enough, as the node says; empty if it does not say
      */
     NotAllowed(String message, @Nullable URI node, String keyFile) {
         super(ExitCode.FAILED, message);
@@ -39,7 +40,7 @@ public class NotAllowed extends CliFailure {
     }
 
     /**
-     * The administrator's key that a node has made for itself. Null if this user can't read it, or if the node is on
+     * The admin key that a node has made for itself. Null if this user can't read it, or if the node is on
      * another machine. The program at that port may be somebody else's, and name any file to get its text. So only a
      * key that a node has made is returned, and only for a node on this machine.
      */
@@ -68,7 +69,8 @@ public class NotAllowed extends CliFailure {
         @Serial
         private static final long serialVersionUID = 1L;
 
-        private static final String NOTHING_SHOWN = "sign in first";
+        /** How current and earlier servers start the response to a request without credentials. */
+        private static final Pattern NO_CREDENTIALS = Pattern.compile("authentication required|sign in first");
 
         private final URI node;
         private final String detail;
@@ -76,8 +78,8 @@ public class NotAllowed extends CliFailure {
         /** Adds advice to what the server says. */
         SignInRequired(URI node, String detail, String keyFile) {
             super(
-                    (detail.startsWith(NOTHING_SHOWN) ? NOTHING_SHOWN + ": " : detail + "; sign in by ")
-                            + "latchkey login --api " + node + ", or give --token-file FILE or --user NAME",
+                    (NO_CREDENTIALS.matcher(detail).lookingAt() ? "authentication required" : detail)
+                            + "; run 'latchkey login --api " + node + "', or pass --token-file FILE or --user NAME",
                     node,
                     keyFile);
             this.node = node;

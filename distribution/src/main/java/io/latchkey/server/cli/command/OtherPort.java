@@ -65,7 +65,8 @@ public final class OtherPort {
         }
         throw new CliFailure(
                 ExitCode.UNAVAILABLE,
-                "no server answers at " + named + ", as LATCHKEY_SERVER has it; start it, or name another by --api");
+                "no server is reachable at " + named
+                        + " (from LATCHKEY_SERVER); start it, or specify another with --api");
     }
 
     /** Empty if the server is silent. One at the usual port has the other one at the usual port too. */
@@ -162,9 +163,9 @@ public final class OtherPort {
     private static int port(ApiOptions api, URI node, boolean tls) throws InterruptedException {
         int port = ports(api, node).path(tls ? "clientTls" : "client").asInt(-1);
         if (port < 0) {
-            throw new CliFailure(
-                    node + " has no port for clients " + (tls ? "with" : "without") + " TLS, which locks need; set "
-                            + (tls ? "client.tlsPort" : "client.port") + " there, or name another server by --server");
+            throw new CliFailure("locks require a client port " + (tls ? "with" : "without") + " TLS, but " + node
+                    + " has none; set " + (tls ? "client.tlsPort" : "client.port")
+                    + " on that server, or specify another with --server");
         }
         return port;
     }

@@ -23,7 +23,7 @@ public abstract class PrintingCommand extends ClientCommand {
             names = {"-o", "--output"},
             paramLabel = "FORMAT",
             defaultValue = "table",
-            description = "How to print: ${COMPLETION-CANDIDATES}. Default: $$LATCHKEY_OUTPUT, else ${DEFAULT-VALUE}.")
+            description = "Output format: ${COMPLETION-CANDIDATES}. Default: $$LATCHKEY_OUTPUT, then ${DEFAULT-VALUE}.")
     private Output output = Output.table;
 
     protected final boolean asJson() {

@@ -19,44 +19,45 @@ import picocli.CommandLine.Option;
 /** The options that say which servers a command trusts, and how it signs in. */
 public abstract class SignInOptions {
     private static final String NO_TERMINAL =
-            "give a file with the password, or a token by --token-file FILE, or use 'latchkey login' before";
+            "pass a password file or --token-file FILE, or run 'latchkey login' first";
 
     @Option(
             names = "--ca",
             paramLabel = "FILE",
-            description = "Who has signed the servers' certificates, in PEM. Default: $$LATCHKEY_CA, else whom Java"
-                    + " trusts.")
+            description =
+                    "CA certificate (PEM) for verifying the server. Default: $$LATCHKEY_CA, then the JVM truststore.")
     private @Nullable Path authority;
 
     @Option(
             names = "--token-file",
             paramLabel = "FILE",
-            description = "File with a token to sign in with. Default: $$LATCHKEY_TOKEN_FILE, else that of 'latchkey"
-                    + " login'.")
+            description =
+                    "File containing an access token. Default: $$LATCHKEY_TOKEN_FILE, then the token from 'latchkey"
+                            + " login'.")
     private @Nullable Path tokenFile;
 
     @Option(
             names = "--user",
             paramLabel = "NAME",
-            description = "Sign in by name and password instead. Default: $$LATCHKEY_USER.")
+            description = "Authenticate with this user name and a password. Default: $$LATCHKEY_USER.")
     private @Nullable String user;
 
     @Option(
             names = "--cert",
             paramLabel = "FILE",
-            description = "Sign in by this certificate, in PEM or PKCS#12; TLS only. Default: $$LATCHKEY_CERT.")
+            description = "Client certificate (PEM or PKCS#12) for mutual TLS. Default: $$LATCHKEY_CERT.")
     private @Nullable Path certificate;
 
     @Option(
             names = "--key",
             paramLabel = "FILE",
-            description = "Its private key in PEM, if it is not in the same file. Default: $$LATCHKEY_KEY.")
+            description = "Private key (PEM), if it is not in the --cert file. Default: $$LATCHKEY_KEY.")
     private @Nullable Path key;
 
     @Option(
             names = "--cert-password-file",
             paramLabel = "FILE",
-            description = "File with the password of --cert or --key. Default: $$LATCHKEY_CERT_PASSWORD_FILE.")
+            description = "File containing the password for --cert or --key. Default: $$LATCHKEY_CERT_PASSWORD_FILE.")
     private @Nullable Path certificatePasswordFile;
 
     @Option(names = "--login-file", paramLabel = "FILE", hidden = true)
@@ -73,7 +74,7 @@ public abstract class SignInOptions {
                 names = "--password-file",
                 paramLabel = "FILE",
                 description =
-                        "File with the password of --user. Default: $$LATCHKEY_PASSWORD_FILE, else it is asked for.")
+                        "File containing the password for --user. Default: $$LATCHKEY_PASSWORD_FILE, then a prompt.")
         private @Nullable Path file;
 
         @Override
@@ -88,8 +89,8 @@ public abstract class SignInOptions {
         @Option(
                 names = "--own-password-file",
                 paramLabel = "FILE",
-                description = "File with your own password, for --user. Default: $$LATCHKEY_PASSWORD_FILE, else it is"
-                        + " asked for.")
+                description =
+                        "File containing your own password, for --user. Default: $$LATCHKEY_PASSWORD_FILE, then a prompt.")
         private @Nullable Path file;
 
         @Override
@@ -105,7 +106,7 @@ public abstract class SignInOptions {
      */
     public final @Nullable SignInProof proof() {
         if (tokenFile != null && user != null) {
-            throw new CliFailure(ExitCode.USAGE, "give --token-file or --user, not both");
+            throw new CliFailure(ExitCode.USAGE, "--token-file and --user cannot be combined");
         }
         if (tokenFile != null) {
             return SignInProof.token(SecretFile.token(tokenFile)); // may have another token than before
@@ -120,24 +121,25 @@ public abstract class SignInOptions {
         if (tokenFile != null) {
             throw new CliFailure(
                     ExitCode.USAGE,
-                    "a token needs no login, and is used before one: to log in, leave out --token-file and"
+                    "an access token takes precedence over a login; to log in, omit --token-file and unset"
                             + " $LATCHKEY_TOKEN_FILE");
         }
         return password(
-                user != null ? user : Terminal.line(question, "give --user NAME and --password-file FILE"),
-                "give a file with the password by --password-file FILE");
+                user != null ? user : Terminal.line(question, "pass --user NAME and --password-file FILE"),
+                "pass the password with --password-file FILE");
     }
 
     private SignInProof password(String name, String otherwise) {
         if (name.isEmpty() || name.indexOf(':') >= 0) {
-            throw new CliFailure(ExitCode.USAGE, "'" + name + "' is no name of a user: it is empty or has a colon");
+            throw new CliFailure(
+                    ExitCode.USAGE, "invalid user name '" + name + "'; it must not be empty or contain a colon");
         }
         Path file = passwordFile();
         return new SignInProof(
                 name,
                 file != null
                         ? SecretFile.read(file, "the password")
-                        : Terminal.password("Password of " + name, otherwise));
+                        : Terminal.password("Password for " + name, otherwise));
     }
 
     public final KeptLogins logins() {
@@ -153,8 +155,9 @@ public abstract class SignInOptions {
         if (certificate == null && key != null) {
             throw new CliFailure(
                     ExitCode.USAGE,
-                    "--key " + key + " is the private key of a certificate: give that by --cert FILE. A key of the"
-                            + " configuration stands alone, without --key");
+                    "--key " + key
+                            + " specifies a TLS private key and requires --cert FILE. Pass a configuration key as an argument,"
+                            + " without --key");
         }
         return certificate != null;
     }
@@ -176,7 +179,7 @@ public abstract class SignInOptions {
                     new StoreFile(certificate, key, password),
                     trusted == null ? null : new StoreFile(trusted, null, null));
         } catch (NoSuchFileException e) {
-            throw new CliFailure("there is no file " + e.getFile());
+            throw new CliFailure("file not found: " + e.getFile());
         } catch (IOException e) {
             throw new CliFailure(e.getMessage());
         }
@@ -212,7 +215,7 @@ public abstract class SignInOptions {
     public static SSLContext trusting(Path authority) {
         try {
             return Objects.requireNonNull(
-                    ClientOptions.builder("localhost").tls(authority).build().tls(), "the client was told to have TLS");
+                    ClientOptions.builder("localhost").tls(authority).build().tls(), "TLS was configured");
         } catch (IllegalArgumentException e) {
             throw new CliFailure(e.getMessage());
         }
@@ -266,7 +269,7 @@ public abstract class SignInOptions {
             String what = "the token";
             String token = read(file, what).strip();
             if (!token.matches("[!-~]+")) {
-                throw new CliFailure(file + " has to hold " + what + " and nothing else, in one line");
+                throw new CliFailure(file + " must contain only " + what + ", on one line");
             }
             return token;
         }
@@ -281,14 +284,14 @@ public abstract class SignInOptions {
             try {
                 text = Files.readString(file);
             } catch (IOException e) {
-                throw new CliFailure("cannot read " + what + " in " + file + ": " + FileTrouble.why(e));
+                throw new CliFailure("cannot read " + what + " from " + file + ": " + FileTrouble.why(e));
             }
             String secret = text.replaceFirst("^\uFEFF", "").replaceFirst("\\R\\z", "");
             if (secret.length() > CHARS_MAX) {
-                throw new CliFailure(file + " is too long to hold " + what + " and nothing else");
+                throw new CliFailure(file + " is too long; it must contain only " + what);
             }
             if (secret.isBlank() || secret.lines().count() > 1) {
-                throw new CliFailure(file + " has to hold " + what + " and nothing else, in one line");
+                throw new CliFailure(file + " must contain only " + what + ", on one line");
             }
             return secret;
         }
@@ -315,9 +318,9 @@ public abstract class SignInOptions {
 
         /** Asks twice, since people can't see what they type. */
         public static String newPassword(String user, String otherwise) {
-            String password = password("New password of " + user, otherwise);
-            if (!password.equals(password("The same again", otherwise))) {
-                throw new CliFailure("these were two different passwords; nothing was changed");
+            String password = password("New password for " + user, otherwise);
+            if (!password.equals(password("Repeat the password", otherwise))) {
+                throw new CliFailure("the passwords do not match; nothing was changed");
             }
             return password;
         }
@@ -329,14 +332,14 @@ public abstract class SignInOptions {
         private static Console console(String otherwise) {
             Console console = System.console();
             if (console == null) {
-                throw new CliFailure(ExitCode.USAGE, "nobody can be asked, since there is no terminal: " + otherwise);
+                throw new CliFailure(ExitCode.USAGE, "cannot prompt without a terminal; " + otherwise);
             }
             return console;
         }
 
         private static String answered(@Nullable String answer, String question) {
             if (answer == null || answer.isEmpty()) {
-                throw new CliFailure("no answer to '" + question + "'; nothing was changed");
+                throw new CliFailure("no input for '" + question + "'; nothing was changed");
             }
             return answer;
         }

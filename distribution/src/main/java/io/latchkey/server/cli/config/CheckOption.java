@@ -20,7 +20,7 @@ public final class CheckOption {
 
     @Option(
             names = "--force",
-            description = "Publish also what is not what its key says, such as app.yaml that is no YAML.")
+            description = "Skip format validation, for example to publish an app.yaml that is not valid YAML.")
     private boolean force;
 
     /**
@@ -32,7 +32,7 @@ public final class CheckOption {
         files.forEach((file, content) -> {
             String problem = force ? null : problem(file, content);
             if (problem != null) {
-                throw new CliFailure(file + " " + problem + "; nothing was changed: --force publishes it as it is");
+                throw new CliFailure(file + " " + problem + "; nothing was changed. Use --force to publish it anyway");
             }
         });
     }
@@ -51,14 +51,14 @@ public final class CheckOption {
 
     private static @Nullable String problem(String file, byte[] content) {
         if (startsWith(content, LFS)) {
-            return "is a pointer of Git LFS, and not the file itself: run 'git lfs pull' before";
+            return "is a Git LFS pointer, not the file's content; run 'git lfs pull' first";
         } else if (startsWith(content, GIT_CRYPT)) {
-            return "is locked by git-crypt: run 'git-crypt unlock' before";
+            return "is encrypted by git-crypt; run 'git-crypt unlock' first";
         } else if (ApolloExport.ApolloItems.read(file, content) != null) {
-            return "is a list of items from Apollo's portal: take it by 'latchkey import NAMESPACE FILE'";
+            return "is an item list exported from Apollo; import it with 'latchkey import NAMESPACE FILE'";
         }
         int line = markedLine(content);
-        return line == 0 ? null : "has the mark of an unfinished merge in line " + line;
+        return line == 0 ? null : "contains a merge conflict marker on line " + line;
     }
 
     private static boolean startsWith(byte[] content, byte[] beginning) {

@@ -16,25 +16,28 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "delivery",
-        description = "Show the delivery status of a namespace's last change for each application instance.",
+        description = "Show which instances have applied a change.",
         footer = {
             "  latchkey delivery orders",
-            "  latchkey delivery orders --watch   print it again whenever it changes, until Ctrl-C",
-            "  latchkey delivery orders --zxid 4294967312   of an earlier change; put -o json tells its zxid",
-            "  latchkey put orders/pool.max 30 --wait 10s   publish, and wait for all applications",
+            "  latchkey delivery orders --watch   print updates until Ctrl-C",
+            "  latchkey delivery orders --zxid 4294967312   an earlier change; 'put -o json' prints the zxid",
+            "  latchkey put orders/pool.max 30 --wait 10s   publish and wait for all instances",
             "",
-            "Only clients of the lock-client library of this release tell what they have: others are not listed."
+            "Only clients that acknowledge changes are listed. ZooKeeper clients and event streams do not."
         })
 public final class DeliveryCommand extends ApiCommand {
     private static final int LOOK_MS = 1_000;
 
-    @Parameters(paramLabel = "NAMESPACE", description = "Whose change.")
+    @Parameters(paramLabel = "NAMESPACE", description = "Namespace name.")
     private String namespace = "";
 
-    @Option(names = "--zxid", paramLabel = "ZXID", description = "Of the change; without it, the last one.")
+    @Option(
+            names = "--zxid",
+            paramLabel = "ZXID",
+            description = "Transaction ID of the change. Default: the latest change.")
     private long zxid;
 
-    @Option(names = "--watch", description = "Go on until Ctrl-C.")
+    @Option(names = "--watch", description = "Print updates until interrupted.")
     private boolean watch;
 
     /** What is shown already, so that the next report comes when there is something new. */
@@ -78,7 +81,7 @@ public final class DeliveryCommand extends ApiCommand {
                                 Integer::sum));
             }
         }
-        String total = " of " + connected + (connected == 1 ? " application)" : " applications)");
+        String total = " of " + connected + (connected == 1 ? " instance)" : " instances)");
         return applications.entrySet().stream()
                 .map(each -> Table.printable("WARNING: " + each.getKey() + " (" + each.getValue() + total))
                 .toList();
@@ -114,7 +117,7 @@ public final class DeliveryCommand extends ApiCommand {
         List<String> lines = new ArrayList<>();
         lines.add(Table.printable(
                 keys.isEmpty()
-                        ? "no change yet"
+                        ? "no changes yet"
                         : keys + ", " + Table.time(report.path("timeMs")) + " by "
                                 + report.path("author").asText()));
         lines.add(report.path("applied").asText() + " applied, "
@@ -124,7 +127,7 @@ public final class DeliveryCommand extends ApiCommand {
                 + some(report, "unconfirmed", " unconfirmed")
                 + some(report, "gray", " with a gray value")
                 + some(report, "overridden", " overridden")
-                + some(report, "restart", " to restart")
+                + some(report, "restart", " pending restart")
                 + latency(report.path("latencyMicros")));
         if (!report.path("clients").isEmpty()) {
             lines.addAll(Table.of("APPLICATION, INSTANCE, ADDRESS, SERVER, LABELS, STATE")
@@ -157,7 +160,7 @@ public final class DeliveryCommand extends ApiCommand {
             }
         }
         if (!clients.isEmpty()) {
-            lines.add("other keys that are not in use as they are published:");
+            lines.add("other keys whose published value is not in effect:");
             clients.forEach((what, names) -> lines.add(Table.printable("  " + what + ": " + String.join(", ", names))));
         }
     }
@@ -200,7 +203,7 @@ public final class DeliveryCommand extends ApiCommand {
                 .forEach(each -> reasons.add(
                         each.path("key").asText() + ": " + each.path("reason").asText()));
         client.path("grayValues")
-                .forEach(each -> reasons.add(each.path("key").asText() + " has another value by gray release "
+                .forEach(each -> reasons.add(each.path("key").asText() + " has a different value from gray release "
                         + each.path("release").asText()));
         String state = client.path("state").asText();
         return reasons.isEmpty() ? state : Table.printable(state + ": " + String.join("; ", reasons));

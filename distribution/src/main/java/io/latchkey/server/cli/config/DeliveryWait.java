@@ -32,9 +32,10 @@ final class DeliveryWait {
             names = "--wait",
             paramLabel = "TIME",
             converter = DurationText.class,
-            description = "Wait up to TIME, for example 10s, until every connected application has applied the change."
-                    + " Otherwise list the applications and exit with " + ExitCode.FAILED
-                    + ". An unconfirmed change succeeds with a warning.")
+            description =
+                    "Wait up to TIME, for example 10s, until every connected instance has applied the change. Otherwise"
+                            + " list the instances and exit with " + ExitCode.FAILED
+                            + ". An unconfirmed change succeeds with a warning.")
     private @Nullable Duration timeout;
 
     @Option(
@@ -77,8 +78,8 @@ final class DeliveryWait {
         int unconfirmed = strict ? 0 : report.path(UNCONFIRMED).asInt();
         int done = report.path(APPLIED).asInt() + unconfirmed;
         String result = all == 0
-                ? "no application follows " + name
-                : done + " of " + all + (all == 1 ? " application has " : " applications have ") + what
+                ? "no instance is subscribed to " + name
+                : done + " of " + all + (all == 1 ? " instance has " : " instances have ") + what
                         + (unconfirmed == 0 ? "" : " (" + unconfirmed + " unconfirmed)");
         if (done < all) {
             throw new CliFailure(result + ": " + String.join("; ", clients(report, state -> !state.equals(APPLIED))));
@@ -113,7 +114,7 @@ final class DeliveryWait {
         if (lines.size() > LISTED_MAX) {
             int more = lines.size() - LISTED_MAX;
             lines.subList(LISTED_MAX, lines.size()).clear();
-            lines.add("and " + more + " more; latchkey delivery lists them");
+            lines.add("and " + more + " more; see 'latchkey delivery'");
         }
         return lines;
     }

@@ -19,9 +19,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "drafts",
         description = {
-            "Propose values, compare them with what is live, approve and publish them.",
-            "Nobody gets a draft before it is published. Where a namespace is reviewed, somebody else than its author has to"
-                    + " approve it first."
+            "Propose, review and publish drafts.",
+            "Instances do not receive a draft until it is published. If the namespace requires reviews, a user"
+                    + " other than the author must approve it first."
         },
         subcommands = {
             DraftsCommand.SaveDraft.class,
@@ -32,22 +32,22 @@ import picocli.CommandLine.Parameters;
             DraftsCommand.DiscardDrafts.class
         },
         footer = {
-            "  latchkey drafts save orders/pool.max 40 -m 'more room'",
+            "  latchkey drafts save orders/pool.max 40 -m 'larger pool'",
             "  latchkey drafts list orders",
             "  latchkey drafts diff orders",
-            "  latchkey drafts approve orders pool.max=1   the first version of that draft",
+            "  latchkey drafts approve orders pool.max=1   approve version 1 of the draft",
             "  latchkey drafts publish orders -m 'Black Friday'"
         })
 public final class DraftsCommand extends CommandGroup {
     @Command(
             name = "save",
-            description = "Propose a value for a key, or its deletion. This ends the approval of the draft before.",
+            description = "Save a draft value or a draft deletion.%nReplacing a draft clears its approvals.",
             footer = {
-                "  latchkey drafts save orders/pool.max 40 -m 'more room'",
+                "  latchkey drafts save orders/pool.max 40 -m 'larger pool'",
                 "  latchkey drafts save orders/app.yaml -f app.yaml",
                 "  latchkey drafts save orders/old --delete",
-                "  latchkey drafts save orders/pool.max 50 --if-version 1  only over draft 1",
-                "  latchkey drafts save orders/pool.max 50 --percent 10    some get it first, when it is published"
+                "  latchkey drafts save orders/pool.max 50 --if-version 1  only if the draft is at version 1",
+                "  latchkey drafts save orders/pool.max 50 --percent 10    publish it as a gray release"
             })
     static final class SaveDraft extends ApiCommand {
         @Mixin
@@ -72,7 +72,7 @@ public final class DraftsCommand extends CommandGroup {
             return new Answer(
                     answer,
                     name + " draft " + answer.path("version").asText() + (needs.isEmpty() ? "" : "; it " + needs)
-                            + "; publish it by: latchkey drafts publish " + name.namespace() + " " + name.key());
+                            + "; publish it with: latchkey drafts publish " + name.namespace() + " " + name.key());
         }
 
         private String query(boolean deletion) {
@@ -85,21 +85,21 @@ public final class DraftsCommand extends CommandGroup {
 
     @Command(name = "list", description = "List the drafts of a namespace.", footer = "  latchkey drafts list orders")
     static final class ListDrafts extends ApiCommand {
-        @Parameters(paramLabel = "NAMESPACE", description = "Whose drafts.")
+        @Parameters(paramLabel = "NAMESPACE", description = "Namespace name.")
         private String namespace = "";
 
         @Override
         protected Answer answer() throws InterruptedException {
             JsonNode answer = client().get(KeyName.parsePrefix(namespace).ofNamespace() + "/drafts");
-            Table table = Table.of("KEY, DRAFT=version, KIND, WHEN=timeMs, AUTHOR, COMMENT, FIRST FOR, STATE")
-                    .with("FIRST FOR", draft -> GrayCommand.ListGray.audience(draft.path("first")))
+            Table table = Table.of("KEY, DRAFT=version, KIND, TIME=timeMs, AUTHOR, COMMENT, GRAY RULE, STATE")
+                    .with("GRAY RULE", draft -> GrayCommand.ListGray.audience(draft.path("first")))
                     .with("STATE", ListDrafts::state);
             return new Answer(answer, table.rows(answer.path("drafts")));
         }
 
         private static String state(JsonNode draft) {
             if (draft.path("outdated").asBoolean()) {
-                return "live has changed since";
+                return "outdated";
             }
             return draft.path("approvedBy").isNull()
                     ? needs(draft)
@@ -111,20 +111,20 @@ public final class DraftsCommand extends CommandGroup {
             int missing = draft.path("approvalsMissing").asInt();
             return missing == 0 || !draft.path("byProgram").asBoolean()
                     ? ""
-                    : "needs " + (missing > 1 ? "the approval of two people" : "another person's approval")
-                            + ": a program wrote it";
+                    : "needs " + (missing > 1 ? "two approvals" : "one more approval")
+                            + " because a service account saved it";
         }
     }
 
     @Command(
             name = "diff",
-            description = "Compare drafts with what is live.",
-            footer = {"  latchkey drafts diff orders            all of them", "  latchkey drafts diff orders pool.max"})
+            description = "Compare drafts with the published values.",
+            footer = {"  latchkey drafts diff orders            all drafts", "  latchkey drafts diff orders pool.max"})
     static final class DiffDrafts extends ApiCommand {
-        @Parameters(index = "0", paramLabel = "NAMESPACE", description = "Whose drafts.")
+        @Parameters(index = "0", paramLabel = "NAMESPACE", description = "Namespace name.")
         private String namespace = "";
 
-        @Parameters(index = "1..*", paramLabel = "KEY", description = "Only these. Default: all.")
+        @Parameters(index = "1..*", paramLabel = "KEY", description = "Keys to compare. Default: all drafts.")
         private List<String> keys = List.of();
 
         @Override
@@ -157,17 +157,17 @@ public final class DraftsCommand extends CommandGroup {
 
     @Command(
             name = "approve",
-            description = "Approve drafts of others, each in the version that you have looked at.",
+            description = "Approve specific versions of other users' drafts.",
             footer = {"  latchkey drafts diff orders", "  latchkey drafts approve orders pool.max=1 app.yaml=3"})
     static final class ApproveDrafts extends ApiCommand {
-        @Parameters(index = "0", paramLabel = "NAMESPACE", description = "Whose drafts.")
+        @Parameters(index = "0", paramLabel = "NAMESPACE", description = "Namespace name.")
         private String namespace = "";
 
         @Parameters(
                 index = "1..*",
                 arity = "1..*",
                 paramLabel = "KEY=N",
-                description = "A key, and the version of its draft.")
+                description = "A key and the draft version that you reviewed.")
         private List<String> seen = List.of();
 
         @Override
@@ -176,14 +176,15 @@ public final class DraftsCommand extends CommandGroup {
             for (String one : seen) {
                 int equals = one.lastIndexOf('=');
                 if (equals < 1 || !one.substring(equals + 1).matches("\\d{1,9}")) {
-                    throw misused("'" + one + "' does not say which version you have looked at: write KEY=N");
+                    throw misused(
+                            "'" + one + "' must have the form KEY=N, where N is the draft version that you reviewed");
                 }
                 int version = Integer.parseInt(one.substring(equals + 1));
                 drafts.add(Map.of("key", one.substring(0, equals), "version", version));
             }
             String path = KeyName.parsePrefix(namespace).ofNamespace() + "/approvals";
             JsonNode answer = client().sendJson("POST", path, Map.of("drafts", drafts));
-            String next = answer.path("missing").asText("publish by: latchkey drafts publish " + namespace);
+            String next = answer.path("missing").asText("publish with: latchkey drafts publish " + namespace);
             return new Answer(answer, "approved " + String.join(", ", seen) + "; " + next);
         }
     }
@@ -191,11 +192,12 @@ public final class DraftsCommand extends CommandGroup {
     @Command(
             name = "publish",
             description = {
-                "Publish drafts as one release, all or none.",
-                "Those that say who gets them first start a gray release; 'latchkey gray promote' gives it to everybody."
+                "Publish drafts atomically as one release.",
+                "Drafts with a gray rule start a gray release instead; 'latchkey gray promote' publishes it to all"
+                        + " instances."
             },
             footer = {
-                "  latchkey drafts publish orders -m 'Black Friday'  all of them",
+                "  latchkey drafts publish orders -m 'Black Friday'  all drafts",
                 "  latchkey drafts publish orders pool.max app.yaml"
             })
     static final class PublishDrafts extends ApiCommand {
@@ -205,10 +207,10 @@ public final class DraftsCommand extends CommandGroup {
         @Mixin
         private final CheckOption check = new CheckOption();
 
-        @Parameters(index = "0", paramLabel = "NAMESPACE", description = "Whose drafts.")
+        @Parameters(index = "0", paramLabel = "NAMESPACE", description = "Namespace name.")
         private String namespace = "";
 
-        @Parameters(index = "1..*", paramLabel = "KEY", description = "Only these. Default: all.")
+        @Parameters(index = "1..*", paramLabel = "KEY", description = "Keys to publish. Default: all drafts.")
         private List<String> keys = List.of();
 
         @Override
@@ -223,7 +225,7 @@ public final class DraftsCommand extends CommandGroup {
 
     @Command(
             name = "discard",
-            description = "Throw a draft away; what is live stays.",
+            description = "Discard a draft. The published value is not affected.",
             footer = "  latchkey drafts discard orders/pool.max")
     static final class DiscardDrafts extends ApiCommand {
         @Parameters(paramLabel = "KEY", description = "NAMESPACE/KEY")

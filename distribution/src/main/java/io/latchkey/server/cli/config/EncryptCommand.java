@@ -14,19 +14,20 @@ import picocli.CommandLine.Option;
  */
 @Command(
         name = "encrypt",
-        description = "Encrypt a value for applications that have the key; reads it from standard input.",
+        description = "Encrypt a secret value read from standard input.",
         footer = {
-            "  openssl rand -base64 32 > orders.key     makes a key",
+            "  openssl rand -base64 32 > orders.key     generate an encryption key",
             "  latchkey encrypt --key-file orders.key < password | latchkey put orders/db.password",
             "",
-            "Applications need the same key, see latchkey.cipher.key-file in docs/use/spring.md."
+            "Applications need the same key to decrypt the value; see latchkey.cipher.key-file in"
+                    + " docs/use/spring.md."
         })
 public final class EncryptCommand extends ClientCommand {
     @Option(
             names = "--key-file",
             required = true,
             paramLabel = "FILE",
-            description = "A key in Base64; of several lines the first.")
+            description = "File containing a Base64 encryption key. If it has several lines, the first is used.")
     private Path keyFile = Path.of("");
 
     @Override

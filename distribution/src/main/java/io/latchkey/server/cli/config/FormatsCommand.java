@@ -21,56 +21,57 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "formats",
         description = {
-            "Show or set what the keys of a namespace hold, and what happens to other values.",
-            "A key that ends in .properties, .yaml, .yml, .json, .toml, .xml or .txt is taken for that by itself."
+            "Show or set format and schema validation.",
+            "The format of a key that ends in .properties, .yaml, .yml, .json, .toml, .xml or .txt is detected"
+                    + " automatically."
         },
         footer = {
             "  latchkey formats orders",
             "  latchkey formats orders --check refuse",
             "  latchkey formats orders 'teams/*' --format yaml --schema team.schema.json",
-            "  latchkey formats orders old.json --format any   it holds something else, and is not looked at",
+            "  latchkey formats orders old.json --format any   skip validation for this key",
             "  latchkey formats orders old.json --remove"
         })
 public final class FormatsCommand extends KeyCommand {
     private static final String FORMAT = "format";
     private static final String SCHEMA = "schema";
 
-    @Parameters(index = "0", paramLabel = "NAMESPACE", description = "Whose formats.")
+    @Parameters(index = "0", paramLabel = "NAMESPACE", description = "Namespace name.")
     private String namespace = "";
 
     @Parameters(
             index = "1",
             arity = "0..1",
             paramLabel = "KEY",
-            description = "What to set the format or schema of; teams/* stands for all that begin so.")
+            description = "Key to configure. A trailing * matches all keys with that prefix, as in teams/*.")
     private @Nullable String key;
 
     @Option(
             names = "--check",
             paramLabel = "warn|refuse|everywhere",
-            description = "What happens to other values: publish them with a warning, or refuse them; or refuse them to"
-                    + " ZooKeeper clients too.")
+            description = "How to handle invalid values: warn (publish with a warning), refuse (reject over HTTP), or"
+                    + " everywhere (also reject on the client port).")
     private @Nullable String check;
 
     @Option(
             names = "--format",
             paramLabel = "FORMAT",
-            description = "properties, yaml, json, toml, xml, text, or any for no check.")
+            description = "Format: properties, yaml, json, toml, xml, text, or any to skip validation.")
     private @Nullable String format;
 
-    @Option(names = "--schema", paramLabel = "FILE", description = "A JSON Schema that the value must fit.")
+    @Option(names = "--schema", paramLabel = "FILE", description = "JSON Schema that the value must match.")
     private @Nullable Path schema;
 
-    @Option(names = "--remove", description = "Forget format and schema of KEY.")
+    @Option(names = "--remove", description = "Remove the format and schema of KEY.")
     private boolean remove;
 
     @Override
     protected Answer answer() throws InterruptedException {
         boolean ofKey = format != null || schema != null || remove;
         if (ofKey != (key != null)) {
-            throw misused("a KEY goes with --format, --schema or --remove");
+            throw misused("KEY must be combined with --format, --schema or --remove, and these options require a KEY");
         } else if (remove && (format != null || schema != null)) {
-            throw misused("--remove goes without --format and --schema");
+            throw misused("--remove cannot be combined with --format or --schema");
         }
         String path = KeyName.parsePrefix(namespace).ofNamespace() + "/formats";
         JsonNode settings = client().get(path);
@@ -118,8 +119,9 @@ public final class FormatsCommand extends KeyCommand {
         try {
             return ApiClient.JSON.readTree(new String(text, StandardCharsets.UTF_8).replaceFirst("^\uFEFF", ""));
         } catch (JsonProcessingException e) {
-            throw new CliFailure(file + " is no JSON: line " + e.getLocation().getLineNr() + ", column "
-                    + e.getLocation().getColumnNr() + ": " + e.getOriginalMessage());
+            throw new CliFailure(
+                    file + " is not valid JSON: line " + e.getLocation().getLineNr() + ", column "
+                            + e.getLocation().getColumnNr() + ": " + e.getOriginalMessage());
         }
     }
 }

@@ -15,10 +15,10 @@ import picocli.CommandLine.Parameters;
         description = "Print the value of a key.",
         footer = {
             "  latchkey get orders/pool.max",
-            "  latchkey get orders/pool.max -o json     with version, author, time",
-            "  latchkey get orders/pool.max --at 12     as it was after release 12",
+            "  latchkey get orders/pool.max -o json     include version, author and time",
+            "  latchkey get orders/pool.max --at 12     the value as of release 12",
             "  latchkey get orders/pool.max --at 2026-11-27T18:30:00Z",
-            "  latchkey get tls/key.p12 --file key.p12  any bytes, exactly as they are"
+            "  latchkey get tls/key.p12 --file key.p12  save a binary value"
         })
 public final class GetCommand extends KeyCommand {
     @Parameters(paramLabel = "KEY", description = "NAMESPACE/KEY")
@@ -26,16 +26,16 @@ public final class GetCommand extends KeyCommand {
 
     @Option(
             names = {"-n", "--no-newline"},
-            description = "Add no line end to the value.")
+            description = "Do not append a newline.")
     private boolean exact;
 
-    @Option(names = "--file", paramLabel = "FILE", description = "Write the value to a file instead.")
+    @Option(names = "--file", paramLabel = "FILE", description = "Write the value to FILE instead of standard output.")
     private @Nullable Path file;
 
     @Option(
             names = "--at",
             paramLabel = "MOMENT",
-            description = "As it was then: a release of the namespace, a time, or a zxid.")
+            description = "Read the value as of a release number, a time or a zxid.")
     private @Nullable String at;
 
     @Override

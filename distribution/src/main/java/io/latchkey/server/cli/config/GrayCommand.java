@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "gray",
-        description = "Give some applications a change first, then all of them, or none.",
+        description = "Manage gray (canary) releases.",
         subcommands = {
             GrayCommand.StartGray.class,
             GrayCommand.ListGray.class,
@@ -32,19 +32,19 @@ import picocli.CommandLine.Parameters;
             GrayCommand.Abort.class
         },
         footer = {
-            "  latchkey gray start orders/pool.max 40 --percent 10 -m 'more room'",
-            "  latchkey gray list orders              who has it, and who can't use it",
+            "  latchkey gray start orders/pool.max 40 --percent 10 -m 'larger pool'",
+            "  latchkey gray list orders              show the delivery status",
             "  latchkey gray widen orders 1 --percent 50",
-            "  latchkey gray promote orders 1         everybody gets it",
-            "  latchkey gray abort orders 1           nobody keeps it"
+            "  latchkey gray promote orders 1         publish to all instances",
+            "  latchkey gray abort orders 1           revert to the published value"
         })
 public final class GrayCommand extends CommandGroup {
     @Command(
             name = "start",
-            description = "Give some applications another value of a key, or take the key away from them.",
+            description = "Publish a value, or a deletion, to selected instances only.",
             footer = {
-                "  latchkey gray start orders/pool.max 40 --percent 10 --dry-run  who would get it?",
-                "  latchkey gray start orders/pool.max 40 --label zone=a -m 'more room'",
+                "  latchkey gray start orders/pool.max 40 --percent 10 --dry-run  list the matching instances",
+                "  latchkey gray start orders/pool.max 40 --label zone=a -m 'larger pool'",
                 "  latchkey gray start orders/app.yaml -f app.yaml --address 10.1.0.7"
             })
     static final class StartGray extends ApiCommand {
@@ -63,10 +63,10 @@ public final class GrayCommand extends CommandGroup {
         @Option(
                 names = "--priority",
                 paramLabel = "N",
-                description = "If a client gets several values of the key, the one with the greatest number counts.")
+                description = "If an instance matches several gray releases of a key, the highest priority wins.")
         private int priority;
 
-        @Option(names = "--dry-run", description = "Only say which clients would get it now.")
+        @Option(names = "--dry-run", description = "Only list the connected instances that match.")
         private boolean dryRun;
 
         @Override
@@ -84,29 +84,31 @@ public final class GrayCommand extends CommandGroup {
             JsonNode answer = request.sendGray(client(), body, check);
             CheckOption.tell(answer, this::say);
             int count = answer.path("clients").size();
-            String clients = count + (count == 1 ? " client " : " clients ");
+            String clients = count + (count == 1 ? " instance " : " instances ");
             if (dryRun) {
-                List<String> lines = new ArrayList<>(List.of(clients + "would get it:"));
+                List<String> lines = new ArrayList<>(List.of(clients + "would receive it:"));
                 answer.path("clients").forEach(client -> lines.add("  " + DeliveryCommand.name(client)));
                 return new Answer(answer, lines);
             }
             String number = answer.path("number").asText();
             return new Answer(
                     answer,
-                    name.namespace() + " gray release " + number + ": " + clients + (count == 1 ? "gets it" : "get it")
-                            + "; then: latchkey gray promote " + name.namespace() + " " + number);
+                    name.namespace() + " gray release " + number + ": " + clients
+                            + (count == 1 ? "receives it" : "receive it")
+                            + "; publish it to all instances with: latchkey gray promote " + name.namespace() + " "
+                            + number);
         }
     }
 
     @Command(
             name = "list",
-            description = "List the gray releases of a namespace, and what has become of them.",
+            description = "List active gray releases and their delivery status.",
             footer = "  latchkey gray list orders")
     static final class ListGray extends ApiCommand {
         /** States that need no reason. */
         private static final Set<String> COUNTED = Set.of("applied", "pending", "offline");
 
-        @Parameters(paramLabel = "NAMESPACE", description = "Whose gray releases.")
+        @Parameters(paramLabel = "NAMESPACE", description = "Namespace name.")
         private String namespace = "";
 
         @Override
@@ -148,16 +150,16 @@ public final class GrayCommand extends CommandGroup {
 
     @Command(
             name = "widen",
-            description = "Give a gray release to other applications than before.",
+            description = "Change which instances receive a gray release.",
             footer = "  latchkey gray widen orders 1 --percent 50")
     static final class WidenGray extends ApiCommand {
         @Mixin
         private final AudienceOptions audience = new AudienceOptions();
 
-        @Parameters(index = "0", paramLabel = "NAMESPACE", description = "Whose gray release.")
+        @Parameters(index = "0", paramLabel = "NAMESPACE", description = "Namespace name.")
         private String namespace = "";
 
-        @Parameters(index = "1", paramLabel = "NUMBER", description = "Which one; latchkey gray list tells it.")
+        @Parameters(index = "1", paramLabel = "NUMBER", description = "Gray release number; see 'latchkey gray list'.")
         private int number;
 
         @Override
@@ -167,7 +169,7 @@ public final class GrayCommand extends CommandGroup {
             return new Answer(
                     answer,
                     namespace + " gray release " + number + ": "
-                            + answer.path("clients").size() + " clients get it now");
+                            + answer.path("clients").size() + " instances now receive it");
         }
     }
 
@@ -176,10 +178,10 @@ public final class GrayCommand extends CommandGroup {
         @Mixin
         private final Signature.ReleaseSignature signature = new Signature.ReleaseSignature();
 
-        @Parameters(index = "0", paramLabel = "NAMESPACE", description = "Whose gray release.")
+        @Parameters(index = "0", paramLabel = "NAMESPACE", description = "Namespace name.")
         private String namespace = "";
 
-        @Parameters(index = "1", paramLabel = "NUMBER", description = "Which one; latchkey gray list tells it.")
+        @Parameters(index = "1", paramLabel = "NUMBER", description = "Gray release number; see 'latchkey gray list'.")
         private int number;
 
         /**
@@ -193,26 +195,24 @@ public final class GrayCommand extends CommandGroup {
         protected final Answer answer() throws InterruptedException {
             JsonNode release = end(KeyName.parsePrefix(namespace).ofNamespace() + "/gray/" + number, signature.body());
             String now = release == null
-                    ? "all have again what is published"
-                    : "published to everybody; " + KeysRequest.outcome(release);
-            return new Answer(release, namespace + " gray release " + number + " is over: " + now);
+                    ? "aborted; its instances revert to the published values"
+                    : "promoted to all instances; " + KeysRequest.outcome(release);
+            return new Answer(release, namespace + " gray release " + number + " " + now);
         }
     }
 
     @Command(
             name = "promote",
-            description = "Publish a gray release for everybody.",
+            description = "Publish a gray release to all instances.",
             footer = {
-                "  latchkey gray promote orders 1 -m 'it went well'",
-                "  latchkey gray promote orders 1 --force      also in the place of what others have published since",
+                "  latchkey gray promote orders 1 -m 'canary is healthy'",
+                "  latchkey gray promote orders 1 --force      overwrite values published in the meantime",
                 "",
-                "Nobody has approved it, and it can't wait:",
+                "To bypass the review in an emergency:",
                 "  latchkey gray promote orders 1 --override -m 'checkout is down'"
             })
     static final class Promote extends EndGray {
-        @Option(
-                names = "--force",
-                description = "Also replace what others have published since the gray release began.")
+        @Option(names = "--force", description = "Overwrite values that were published after the gray release started.")
         private boolean force;
 
         @Override
@@ -251,7 +251,7 @@ public final class GrayCommand extends CommandGroup {
 
     @Command(
             name = "abort",
-            description = "Take a gray release back: all have again what is published.",
+            description = "Abort a gray release and revert to the published values.",
             footer = "  latchkey gray abort orders 1")
     static final class Abort extends EndGray {
         @Override
@@ -269,19 +269,19 @@ public final class GrayCommand extends CommandGroup {
         @Option(
                 names = "--label",
                 paramLabel = "NAME=VALUE",
-                description = "Clients with this label, as latchkey delivery shows it.")
+                description = "Select instances with this label, as shown by 'latchkey delivery'.")
         private Map<String, String> labels = Map.of();
 
         @Option(
                 names = "--address",
                 paramLabel = "ADDRESS",
-                description = "Clients at this address, or in this network, like 10.1.0.0/16.")
+                description = "Select instances at this IP address or in this CIDR range, such as 10.1.0.0/16.")
         private List<String> addresses = List.of();
 
         @Option(
                 names = "--percent",
                 paramLabel = "N",
-                description = "So many percent of the instances; with a greater number, the same and some more.")
+                description = "Select this percentage of instances. Raising it keeps the instances already selected.")
         private int percent = ALL;
 
         /** Whether somebody is chosen. */
@@ -293,8 +293,8 @@ public final class GrayCommand extends CommandGroup {
             if (!areGiven()) {
                 throw new CliFailure(
                         ExitCode.USAGE,
-                        "say who gets it, by --label, --address or --percent below 100; everybody gets a value by 'latchkey put',"
-                                + " and that of a gray release by 'latchkey gray promote'");
+                        "select instances with --label, --address, or --percent below 100; to publish to all instances, use"
+                                + " 'latchkey put' or 'latchkey gray promote'");
             }
             body.set("labels", ApiClient.JSON.valueToTree(labels));
             body.set("addresses", ApiClient.JSON.valueToTree(addresses));

@@ -15,11 +15,11 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "history",
-        description = "List the versions of a key, print one, or compare two.",
+        description = "List, print or compare the versions of a key.",
         footer = {
-            "  latchkey history orders/pool.max              who, when, why",
-            "  latchkey history orders/app.yaml --version 3  the value it had",
-            "  latchkey history orders/app.yaml --diff 3 5   what changed between two",
+            "  latchkey history orders/pool.max              list versions with author and comment",
+            "  latchkey history orders/app.yaml --version 3  print version 3",
+            "  latchkey history orders/app.yaml --diff 3 5   compare versions 3 and 5",
             "  latchkey history tls/key.p12 --version 3 --file old.p12"
         })
 public final class HistoryCommand extends ApiCommand {
@@ -29,7 +29,7 @@ public final class HistoryCommand extends ApiCommand {
     @Option(names = "--version", paramLabel = "N", description = "Print the value of this version.")
     private @Nullable Long version;
 
-    @Option(names = "--file", paramLabel = "FILE", description = "Write the value of that version to a file instead.")
+    @Option(names = "--file", paramLabel = "FILE", description = "With --version: write the value to FILE.")
     private @Nullable Path file;
 
     @Option(names = "--diff", arity = "2", paramLabel = "N", description = "Compare two versions.")
@@ -44,10 +44,10 @@ public final class HistoryCommand extends ApiCommand {
     protected Answer answer() throws InterruptedException {
         KeyName name = KeyName.parse(key);
         if (version != null && !compared.isEmpty()) {
-            throw misused("give --version or --diff, not both");
+            throw misused("--version and --diff cannot be combined");
         }
         if (file != null && version == null) {
-            throw misused("--file takes the value of one version: say which with --version N");
+            throw misused("--file requires --version N");
         }
         if (version != null) {
             JsonNode revision = revision(name, version);
@@ -61,7 +61,7 @@ public final class HistoryCommand extends ApiCommand {
         }
         JsonNode answer = client().get(name.in("history"));
         return new Answer(
-                answer, Table.of("VERSION, KIND, WHEN=timeMs, AUTHOR, COMMENT").rows(answer.path("revisions")));
+                answer, Table.of("VERSION, KIND, TIME=timeMs, AUTHOR, COMMENT").rows(answer.path("revisions")));
     }
 
     private JsonNode revision(KeyName name, long version) throws InterruptedException {
@@ -71,7 +71,7 @@ public final class HistoryCommand extends ApiCommand {
     private Answer value(JsonNode revision) {
         if (deleted(revision)) {
             throw new CliFailure(
-                    ExitCode.NOT_FOUND, "version " + version + " of " + key + " is a deletion: it has no value");
+                    ExitCode.NOT_FOUND, "version " + version + " of " + key + " is a deletion and has no value");
         } else if (file == null) {
             printText(text(revision));
         } else {

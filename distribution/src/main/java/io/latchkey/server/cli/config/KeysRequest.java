@@ -23,7 +23,7 @@ public final class KeysRequest {
     void put(Path file, byte[] value) {
         Path name = file.getFileName();
         if (name == null || name.toString().equals("-")) {
-            throw new CliFailure(ExitCode.USAGE, file + " has no name that could be a key");
+            throw new CliFailure(ExitCode.USAGE, "cannot derive a key name from " + file);
         }
         put(folder.key() + name, value);
     }
@@ -68,11 +68,11 @@ public final class KeysRequest {
         int changed = answer.path("changed").asInt();
         if (answer.has("gray")) {
             String gray = answer.path("gray").asText();
-            return namespace + " gray release " + gray + " has begun; give it to everybody by: latchkey gray promote "
-                    + namespace + " " + gray;
+            return namespace + " gray release " + gray
+                    + " started; publish it to all instances with: latchkey gray promote " + namespace + " " + gray;
         }
         return changed == 0
-                ? namespace + ": all was so already, nothing was changed"
+                ? namespace + ": already up to date, nothing was changed"
                 : namespace + " release " + answer.path("number").asText() + ", " + changed
                         + (changed == 1 ? " key" : " keys") + " changed";
     }

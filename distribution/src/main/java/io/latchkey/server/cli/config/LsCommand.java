@@ -14,12 +14,12 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "ls",
-        description = "List namespaces, or the keys of one, or those that were deleted.",
+        description = "List namespaces, keys or deleted keys.",
         footer = {
             "  latchkey ls               all namespaces",
             "  latchkey ls orders        all keys of a namespace",
-            "  latchkey ls orders/db/    those that begin so",
-            "  latchkey ls orders --deleted   what 'latchkey rollback' can bring back",
+            "  latchkey ls orders/db/    keys with this prefix",
+            "  latchkey ls orders --deleted   deleted keys that 'latchkey rollback' can restore",
             "  latchkey ls orders -o json | jq -r '.keys[].key'"
         })
 public final class LsCommand extends KeyCommand {
@@ -29,19 +29,19 @@ public final class LsCommand extends KeyCommand {
     @Parameters(
             arity = "0..1",
             paramLabel = "NAMESPACE[/PREFIX]",
-            description = "Whose keys. Default: the namespaces themselves.")
+            description = "Namespace or key prefix to list. Default: list the namespaces.")
     private String prefix = "";
 
-    @Option(names = "--deleted", description = "Keys that were deleted, the last one first.")
+    @Option(names = "--deleted", description = "List deleted keys, most recently deleted first.")
     private boolean deleted;
 
-    @Option(names = "--names", hidden = true, description = "For the completion in shells: names alone, one a line.")
+    @Option(names = "--names", hidden = true, description = "Print only names, one per line, for shell completion.")
     private boolean namesOnly;
 
     @Override
     protected Answer answer() throws InterruptedException {
         if (deleted && prefix.isEmpty()) {
-            throw misused("--deleted needs a namespace: latchkey ls NAMESPACE --deleted");
+            throw misused("--deleted requires a namespace: latchkey ls NAMESPACE --deleted");
         } else if (prefix.isEmpty()) {
             JsonNode answer = client().get("/namespaces");
             return new Answer(answer, names(answer.path("namespaces"), "name", "", namesOnly ? "/" : ""));

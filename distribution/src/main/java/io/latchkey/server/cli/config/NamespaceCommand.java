@@ -13,43 +13,46 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "namespace",
-        description = "Show the settings of a namespace, or change some: reviews, and how much history is kept.",
+        description =
+                "Show or change the settings of a namespace.%nSettings cover reviews, history retention and limits.",
         footer = {
             "  latchkey namespace orders",
-            "  latchkey namespace orders --review true          values change by approved drafts only",
+            "  latchkey namespace orders --review true          require approved drafts for every change",
             "  latchkey namespace orders --color red",
             "  latchkey namespace orders --revisions 20 --revision-days 90"
         })
 public final class NamespaceCommand extends KeyCommand {
-    @Parameters(paramLabel = "NAMESPACE", description = "Whose settings.")
+    @Parameters(paramLabel = "NAMESPACE", description = "Namespace name.")
     private String namespace = "";
 
-    @Option(names = "--description", paramLabel = "TEXT", description = "What it is for.")
+    @Option(names = "--description", paramLabel = "TEXT", description = "Description shown in the admin UI.")
     private @Nullable String description;
 
     @Option(
             names = "--color",
             paramLabel = "COLOR",
-            description =
-                    "By which people know it in the UI: red, orange, yellow, green, blue, purple, or '' for none.")
+            description = "Color in the admin UI: red, orange, yellow, green, blue, purple, or '' for none.")
     private @Nullable String color;
 
     @Option(
             names = "--review",
             arity = "1",
             paramLabel = "true|false",
-            description = "Whether drafts need approval. It takes two people to end that.")
+            description = "Require approved drafts for every change. Disabling reviews requires two users.")
     private @Nullable Boolean review;
 
     @Option(
             names = "--review-overlays",
             arity = "1",
             paramLabel = "true|false",
-            description = "Whether that is so too for namespaces like NAMESPACE-prod, which applications of Spring and"
-                    + " Apollo read besides. Default when reviews begin: true.")
+            description =
+                    "Also require reviews for overlay namespaces such as NAMESPACE-prod, which Spring and Apollo clients"
+                            + " read too. Default when reviews are enabled: true.")
     private @Nullable Boolean overlays;
 
-    @Option(names = "--override", description = "With --review false: without a second person; takes a comment.")
+    @Option(
+            names = "--override",
+            description = "With --review false: disable reviews without a second user. Requires --comment.")
     private boolean override;
 
     @Option(
@@ -58,22 +61,28 @@ public final class NamespaceCommand extends KeyCommand {
             description = "Why.")
     private String comment = "";
 
-    @Option(names = "--releases", paramLabel = "N", description = "How many releases are kept; 0: 1000.")
+    @Option(names = "--releases", paramLabel = "N", description = "Number of releases to retain. 0: the default, 1000.")
     private @Nullable Integer releases;
 
-    @Option(names = "--release-days", paramLabel = "N", description = "After how many days a release goes; 0: never.")
+    @Option(
+            names = "--release-days",
+            paramLabel = "N",
+            description = "Delete releases after this many days. 0: no age limit.")
     private @Nullable Integer releaseDays;
 
-    @Option(names = "--revisions", paramLabel = "N", description = "How many versions of a key are kept; 0: 100.")
+    @Option(
+            names = "--revisions",
+            paramLabel = "N",
+            description = "Number of versions to retain per key. 0: the default, 100.")
     private @Nullable Integer revisions;
 
     @Option(
             names = "--revision-days",
             paramLabel = "N",
-            description = "For how many days a version is kept after the next one came; 0: for ever.")
+            description = "Delete a version this many days after it was replaced. 0: no age limit.")
     private @Nullable Integer revisionDays;
 
-    @Option(names = "--nodes", paramLabel = "N", description = "How many keys and folders there may be; 0: any number.")
+    @Option(names = "--nodes", paramLabel = "N", description = "Maximum number of keys and folders. 0: unlimited.")
     private @Nullable Integer nodes;
 
     @Option(
@@ -87,7 +96,7 @@ public final class NamespaceCommand extends KeyCommand {
             names = "--audit-reads",
             arity = "1",
             paramLabel = "true|false",
-            description = "Whether 'latchkey audit' tells who reads values.")
+            description = "Record reads of values in the audit log.")
     private @Nullable Boolean auditReads;
 
     @Override
@@ -112,8 +121,8 @@ public final class NamespaceCommand extends KeyCommand {
             }
             settings = client().sendJson("PUT", path, wanted);
             if (!settings.path("reviewEndAskedBy").asText().isEmpty()) {
-                say("reviews stay as they are until another person, who may administer " + namespace
-                        + ", asks for the same; or add --override -m 'why'");
+                say("reviews stay enabled until a second administrator of " + namespace
+                        + " requests the same change; to bypass this, add --override -m 'reason'");
             }
         }
         Table table = new Table("SETTING", "VALUE");

@@ -32,16 +32,16 @@ final class NewValue {
             index = "1",
             arity = "0..1",
             paramLabel = "VALUE",
-            description = "The value. Without it, and without --file, it is read from standard input.")
+            description = "The value. Default: read from --file or standard input.")
     private @Nullable String value;
 
     @Option(
             names = {"-f", "--file"},
             paramLabel = "FILE",
-            description = "Take the value from a file.")
+            description = "Read the value from FILE.")
     private @Nullable Path file;
 
-    @Option(names = "--delete", description = "Take the key away, instead of giving it a value.")
+    @Option(names = "--delete", description = "Delete the key instead of setting a value.")
     private boolean delete;
 
     KeyName key() {
@@ -58,7 +58,7 @@ final class NewValue {
                         .filter(given -> given)
                         .count()
                 > 1) {
-            throw new ParameterException(command.commandLine(), "give one of VALUE, --file and --delete");
+            throw new ParameterException(command.commandLine(), "specify only one of VALUE, --file and --delete");
         }
         return delete ? null : read(value, file, stdin);
     }
@@ -72,13 +72,13 @@ final class NewValue {
         try (InputStream in = fromFile ? Files.newInputStream(file) : stdin) {
             byte[] read = in.readNBytes(READ_BYTES_MAX + 1);
             if (read.length > READ_BYTES_MAX) {
-                throw new CliFailure("the value is larger than " + READ_BYTES_MAX + " bytes");
+                throw new CliFailure("the value exceeds " + READ_BYTES_MAX + " bytes");
             }
             return read;
         } catch (NoSuchFileException e) {
-            throw new CliFailure("there is no file " + file);
+            throw new CliFailure("file not found: " + file);
         } catch (IOException e) {
-            throw new CliFailure("cannot read the value in " + file + ": " + FileTrouble.why(e));
+            throw new CliFailure("cannot read the value from " + file + ": " + FileTrouble.why(e));
         }
     }
 }

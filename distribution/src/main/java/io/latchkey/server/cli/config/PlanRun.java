@@ -101,7 +101,7 @@ public record PlanRun(boolean dryRun, boolean allowIrreversible, CheckOption che
         Set<ChangePlan> unreviewed = validate(client, plans, say);
         if (dryRun) {
             unreviewed.forEach(plan -> out.println(reviewNeeded(plan)));
-            out.println("nothing was changed, since this is a dry run");
+            out.println("dry run: nothing was changed");
         } else if (!unreviewed.isEmpty()) {
             throw new CliFailure(
                     ExitCode.CONFLICT, reviewNeeded(unreviewed.iterator().next()) + "; nothing was changed");
@@ -141,7 +141,8 @@ public record PlanRun(boolean dryRun, boolean allowIrreversible, CheckOption che
             throws InterruptedException {
         List<List<ChangePlan.Step>> parts = parts(plan);
         if (parts.size() > 1) {
-            say.accept(plan.to().namespace() + " takes " + parts.size() + " releases, since it is too much for one");
+            say.accept(plan.to().namespace() + ": the change is too large for one release and is split into "
+                    + parts.size() + " releases");
         }
         if (dryRun) {
             return;
@@ -180,7 +181,7 @@ public record PlanRun(boolean dryRun, boolean allowIrreversible, CheckOption che
                 releases.add(0, number.asText());
             }
         });
-        String override = signed.has(Signature.ReleaseSignature.OVERRIDE) ? " --override -m WHY" : "";
+        String override = signed.has(Signature.ReleaseSignature.OVERRIDE) ? " --override -m REASON" : "";
         return releases.isEmpty()
                 ? null
                 : "latchkey rollback " + KeyName.typed(done.path("namespace").asText()) + " --release "
@@ -189,7 +190,8 @@ public record PlanRun(boolean dryRun, boolean allowIrreversible, CheckOption che
 
     private static String reviewNeeded(ChangePlan plan) {
         return plan.to().namespace()
-                + ": needs a review: save these values as drafts and have them approved, or add --override and why";
+                + ": requires a review; save these values as drafts and get them approved, or add --override -m"
+                + " 'reason'";
     }
 
     private static void show(ChangePlan plan, PrintWriter out) {
@@ -293,7 +295,7 @@ public record PlanRun(boolean dryRun, boolean allowIrreversible, CheckOption che
 
     /** The options of commands that carry out plans. */
     public static final class PlanOptions {
-        @Option(names = "--dry-run", description = "Show the plan, and what would be refused; change nothing.")
+        @Option(names = "--dry-run", description = "Print and validate the plan without changing anything.")
         private boolean dryRun;
 
         @Option(names = PreflightReport.FLAG, description = PreflightReport.FLAG_HELP)

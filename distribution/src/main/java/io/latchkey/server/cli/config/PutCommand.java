@@ -18,17 +18,16 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "put",
-        description =
-                "Set the value of a key, or of several at once; every value they have had stays in their history.",
+        description = "Publish a value, or several files as one release.%nPrevious values stay in the history.",
         footer = {
             "  latchkey put orders/pool.max 30 -m 'Black Friday'",
             "  latchkey put orders/limits.json --file limits.json",
-            "  latchkey put orders -f app.yaml -f limits.json  files as keys, all or none",
-            "  latchkey put jvm/flags -- -mx512m               a value that begins with -",
+            "  latchkey put orders -f app.yaml -f limits.json  publish files as keys, atomically",
+            "  latchkey put jvm/flags -- -mx512m               a value that starts with -",
             "  kubectl get cm app -o yaml | latchkey put orders/app.yaml",
-            "  latchkey put orders/pool.max 40 --wait 10s      until all applications have it",
-            "  latchkey put orders/pool.max 40 --if-version 3  only over version 3",
-            "  latchkey put orders/pool.max 40 --if-version 0  only if it is new"
+            "  latchkey put orders/pool.max 40 --wait 10s      wait until all instances have applied it",
+            "  latchkey put orders/pool.max 40 --if-version 3  only if the current version is 3",
+            "  latchkey put orders/pool.max 40 --if-version 0  only if the key does not exist"
         })
 public final class PutCommand extends ApiCommand {
     @Mixin
@@ -43,32 +42,33 @@ public final class PutCommand extends ApiCommand {
     @Parameters(
             index = "0",
             paramLabel = "KEY",
-            description = "NAMESPACE/KEY; with several files, or without a key, each file is a key by its name there")
+            description = "NAMESPACE/KEY. With several files, or with only a namespace, each file name becomes a key.")
     private String key = "";
 
     @Parameters(
             index = "1",
             arity = "0..1",
             paramLabel = "VALUE",
-            description =
-                    "The value; '' is an empty one. Without it, and without --file, it is read from standard input.")
+            description = "The value; '' is the empty value. Default: read from --file or standard input.")
     private @Nullable String value;
 
     @Option(
             names = {"-f", "--file"},
             paramLabel = "FILE",
-            description = "Take the value from a file; - is standard input. Several make one release.")
+            description =
+                    "Read the value from FILE, or from standard input for -. Repeat to publish several files as one"
+                            + " release.")
     private List<Path> files = List.of();
 
     @Option(
             names = "--override",
-            description = "Past the review of the namespace; takes a comment and the right to administer it.")
+            description = "Bypass review. Requires --comment and the administer permission on the namespace.")
     private boolean override;
 
     @Override
     protected Answer answer() throws InterruptedException {
         if (value != null && !files.isEmpty()) {
-            throw misused("give a VALUE or a --file, not both");
+            throw misused("VALUE and --file cannot be combined");
         }
         if (delivery.isStrictWithoutWait()) {
             throw misused("--strict requires --wait");
@@ -90,8 +90,8 @@ public final class PutCommand extends ApiCommand {
         CheckOption.tell(answer, this::say);
         String encoding = isText(bytes) ? null : encodingOf(bytes);
         if (encoding != null) {
-            say("this text is not in UTF-8, so applications can't read it as text. If it is in " + encoding
-                    + ", publish it again by: iconv -f " + encoding + " -t UTF-8 " + (file == null ? "FILE" : file)
+            say("the value is not valid UTF-8, so applications cannot read it as text. If it is " + encoding
+                    + ", convert it with: iconv -f " + encoding + " -t UTF-8 " + (file == null ? "FILE" : file)
                     + " | latchkey put " + name);
         }
         delivery.await(
@@ -111,7 +111,7 @@ public final class PutCommand extends ApiCommand {
 
     private Answer putPastReview(KeyName name, @Nullable Path file) throws InterruptedException {
         if (signature.ifVersion != null) {
-            throw misused("--override goes without --if-version");
+            throw misused("--override cannot be combined with --if-version");
         }
         KeysRequest release = new KeysRequest(new KeyName(name.namespace(), ""));
         release.put(name.key(), bytes(file));
@@ -120,9 +120,9 @@ public final class PutCommand extends ApiCommand {
 
     private Answer putAll() throws InterruptedException {
         if (!isFolder()) {
-            throw misused("several files are keys by their names: end " + key + " with a slash, or give a namespace");
+            throw misused("with several files, " + key + " must be a namespace or end with a slash");
         } else if (signature.ifVersion != null) {
-            throw misused("--if-version is for one key");
+            throw misused("--if-version applies only to a single key");
         }
         KeysRequest release = new KeysRequest(KeyName.parsePrefix(key));
         for (Path one : files) {
@@ -151,8 +151,8 @@ public final class PutCommand extends ApiCommand {
     private String otherwise() {
         String[] pair = key.split("=", 2);
         return pair.length == 2
-                ? "To set " + pair[0] + " write: latchkey put " + pair[0] + " " + pair[1]
-                : "An empty value is: latchkey put " + key + " ''";
+                ? "To set " + pair[0] + ", run: latchkey put " + pair[0] + " " + pair[1]
+                : "To publish an empty value, run: latchkey put " + key + " ''";
     }
 
     private byte[] bytes(@Nullable Path file) {
@@ -161,8 +161,7 @@ public final class PutCommand extends ApiCommand {
         if (value == null && read.length == 0 && !fromFile) {
             // this happens in a job whose variable is not set, or behind a command that failed
             throw new CliFailure(
-                    ExitCode.USAGE,
-                    "there is no value, and standard input is empty; nothing was changed. " + otherwise());
+                    ExitCode.USAGE, "no value given and standard input is empty; nothing was changed. " + otherwise());
         }
         if (value == null) {
             check.refuseStray(Map.of(fromFile ? String.valueOf(file) : "standard input", read));

@@ -13,29 +13,33 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "releases",
-        description = "List what was changed together in a namespace, the newest first.",
+        description = "List the releases of a namespace, newest first.",
         footer = {
-            "  latchkey releases orders            who, when, why, which keys",
+            "  latchkey releases orders            with author, comment and keys",
             "  latchkey releases orders --limit 5",
-            "  latchkey release orders 12          what release 12 changed"
+            "  latchkey release orders 12          show the changes of release 12"
         })
 public final class ReleasesCommand extends KeyCommand {
     private static final int KEYS_SHOWN = 3;
 
-    @Parameters(paramLabel = "NAMESPACE", description = "Whose releases.")
+    @Parameters(paramLabel = "NAMESPACE", description = "Namespace name.")
     private String namespace = "";
 
-    @Option(names = "--limit", paramLabel = "N", defaultValue = "20", description = "How many. Default: 20.")
+    @Option(
+            names = "--limit",
+            paramLabel = "N",
+            defaultValue = "20",
+            description = "Maximum number of releases. Default: 20.")
     private int limit;
 
-    @Option(names = "--before", paramLabel = "N", description = "Only releases with lower numbers.")
+    @Option(names = "--before", paramLabel = "N", description = "List only releases with a number below N.")
     private int before = Integer.MAX_VALUE;
 
     @Override
     protected Answer answer() throws InterruptedException {
         String path = KeyName.parsePrefix(namespace).ofNamespace() + "/releases?limit=" + limit + "&before=" + before;
         JsonNode answer = client().get(path);
-        Table table = Table.of("RELEASE=number, KIND, WHEN=timeMs, AUTHOR, COMMENT, KEYS")
+        Table table = Table.of("RELEASE=number, KIND, TIME=timeMs, AUTHOR, COMMENT, KEYS")
                 .with("KEYS", ReleasesCommand::keys);
         return new Answer(answer, table.rows(answer.path("releases")));
     }
@@ -49,17 +53,17 @@ public final class ReleasesCommand extends KeyCommand {
 
     @Command(
             name = "release",
-            description = "Show what a release changed.",
+            description = "Show the changes of one release.",
             footer = {
-                "  latchkey release orders 12                    the difference, key by key",
+                "  latchkey release orders 12                    a diff for each key",
                 "  latchkey release orders 12 -o json            with all values",
-                "  latchkey rollback orders --release 12         takes it back, and nothing else"
+                "  latchkey rollback orders --release 12         undo only this release"
             })
     public static final class OneRelease extends ApiCommand {
-        @Parameters(index = "0", paramLabel = "NAMESPACE", description = "Whose release.")
+        @Parameters(index = "0", paramLabel = "NAMESPACE", description = "Namespace name.")
         private String namespace = "";
 
-        @Parameters(index = "1", paramLabel = "N", description = "Its number; see 'latchkey releases'.")
+        @Parameters(index = "1", paramLabel = "N", description = "Release number; see 'latchkey releases'.")
         private int number;
 
         @Override
@@ -104,7 +108,7 @@ public final class ReleasesCommand extends KeyCommand {
 
         private static String told(JsonNode value) {
             if (!value.path("kept").asBoolean()) {
-                return "version " + value.path("version").asText() + ", which is not kept any more";
+                return "version " + value.path("version").asText() + " (no longer retained)";
             }
             return value.path("value").isNull() ? "no value" : Values.bytes(value).length + " bytes";
         }

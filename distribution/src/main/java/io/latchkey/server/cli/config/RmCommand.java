@@ -20,15 +20,14 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "rm",
-        description =
-                "Delete a key; its history stays and 'latchkey rollback' brings it back. Or a namespace without keys; or,"
-                        + " with --recursive, all keys of a folder, or a namespace with all that it has.",
+        description = "Delete a key, a key prefix or a namespace.%nThe history is retained, so 'latchkey rollback' can"
+                + " restore deleted keys.",
         footer = {
-            "  latchkey rm orders/pool.max -m 'no longer read'",
+            "  latchkey rm orders/pool.max -m 'unused'",
             "  latchkey rm orders/pool.max --if-version 3",
-            "  latchkey rm old-orders                          a namespace, once it has no keys",
-            "  latchkey rm orders/db/ --recursive --dry-run    the keys that begin so",
-            "  latchkey rm orders/ --recursive                 all keys; the namespace stays, with its settings",
+            "  latchkey rm old-orders                          an empty namespace",
+            "  latchkey rm orders/db/ --recursive --dry-run    keys with this prefix",
+            "  latchkey rm orders/ --recursive                 all keys, but not the namespace or its settings",
             "  latchkey rm orders --recursive                  keys, settings, drafts, gray releases"
         })
 public final class RmCommand extends KeyCommand {
@@ -39,18 +38,18 @@ public final class RmCommand extends KeyCommand {
 
     @Parameters(
             paramLabel = "KEY",
-            description = "NAMESPACE/KEY, or a NAMESPACE that has no keys; with --recursive also NAMESPACE/FOLDER/")
+            description = "NAMESPACE/KEY or an empty NAMESPACE. With --recursive, any NAMESPACE or NAMESPACE/FOLDER/.")
     private String key = "";
 
     @Option(
             names = {"-r", "--recursive"},
-            description = "Delete all that is there, as one release. Tells how much that is, and asks.")
+            description = "Delete all keys under the prefix, or the whole namespace. Prompts for confirmation.")
     private boolean recursive;
 
     @Option(
             names = "--override",
-            description = "With --recursive: past the review of the namespace; takes a comment and the right to"
-                    + " administer it.")
+            description =
+                    "With --recursive: bypass review. Requires --comment and the administer permission on the namespace.")
     private boolean override;
 
     @Option(names = PreflightReport.FLAG, description = PreflightReport.FLAG_HELP)
@@ -65,9 +64,9 @@ public final class RmCommand extends KeyCommand {
         if (recursive) {
             return all(KeyName.parsePrefix(key), namespace);
         } else if (confirmation.dryRun() || override) {
-            throw misused((override ? "--override" : "--dry-run") + " is for --recursive; nothing was deleted");
+            throw misused((override ? "--override" : "--dry-run") + " requires --recursive; nothing was deleted");
         } else if (namespace && signature.ifVersion != null) {
-            throw misused("--if-version is for a key: a namespace has no versions");
+            throw misused("--if-version applies only to a key, not to a namespace");
         }
         KeyName name = namespace ? KeyName.parsePrefix(key) : KeyName.parse(key);
         String path = namespace ? name.ofNamespace() : name.in("keys");
@@ -76,13 +75,13 @@ public final class RmCommand extends KeyCommand {
 
     private Answer all(KeyName name, boolean namespace) throws InterruptedException {
         if (signature.ifVersion != null) {
-            throw misused("--if-version is for one key, and --recursive for all that are there");
+            throw misused("--if-version cannot be combined with --recursive");
         }
         ApiClient client = client();
         ChangePlan plan = new ChangePlan(name, deletions(name, LiveValues.read(client, name, "")), 0);
         int keys = plan.steps().size();
         if (keys == 0 && !namespace) {
-            throw new CliFailure(ExitCode.NOT_FOUND, "there are no keys in " + key + "; nothing was deleted");
+            throw new CliFailure(ExitCode.NOT_FOUND, "no keys found under " + key + "; nothing was deleted");
         }
         String what = counted(keys, "key");
         PreflightReport report = PreflightReport.NONE;
@@ -137,7 +136,7 @@ public final class RmCommand extends KeyCommand {
             } catch (CliFailure e) {
                 throw new CliFailure(
                         e.exitCode(),
-                        e.getMessage() + (back == null ? "" : "; its keys are deleted, and come back by: " + back));
+                        e.getMessage() + (back == null ? "" : "; its keys were deleted. Restore them with: " + back));
             }
             back = (back == null
                             ? "latchkey rollback " + KeyName.typed(plan.to().namespace())
@@ -146,12 +145,10 @@ public final class RmCommand extends KeyCommand {
         return new Answer(
                 done.put("takeBack", back),
                 run.dryRun()
-                        ? List.of("without --dry-run this deletes " + what)
+                        ? List.of("dry run: this would delete " + what)
                         : List.of(
                                 "deleted " + what,
-                                (report.isReversible()
-                                                ? "take it back by: "
-                                                : "an undo would be incomplete; to attempt it: ")
+                                (report.isReversible() ? "undo with: " : "an undo would be incomplete; to attempt it: ")
                                         + back));
     }
 }

@@ -20,27 +20,27 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "rollback",
-        description = "Go back: to an earlier version of a key, before a release, or to a moment of a whole namespace.",
+        description = "Roll back a key, a release or a whole namespace.",
         footer = {
             "  latchkey rollback orders/pool.max 3 -m 'too many connections'",
-            "  latchkey rollback orders/pool.max 3 --if-version 5  unless somebody was faster",
-            "  latchkey rollback orders --release 12            undoes what that release changed",
-            "  latchkey rollback orders --to-release 11         all keys as they were after it",
-            "  latchkey rollback orders --at 2026-11-27T18:30:00Z  all keys as they were then",
-            "  latchkey rollback orders --release 14 --with-settings  a namespace that was deleted"
+            "  latchkey rollback orders/pool.max 3 --if-version 5  only if the current version is 5",
+            "  latchkey rollback orders --release 12            undo release 12",
+            "  latchkey rollback orders --to-release 11         restore all keys as of release 11",
+            "  latchkey rollback orders --at 2026-11-27T18:30:00Z  restore all keys as of that time",
+            "  latchkey rollback orders --release 14 --with-settings  restore a deleted namespace"
         })
 public final class RollbackCommand extends ApiCommand {
     @Mixin
     private final Signature signature = new Signature();
 
-    @Parameters(index = "0", paramLabel = "KEY", description = "NAMESPACE/KEY, or a NAMESPACE")
+    @Parameters(index = "0", paramLabel = "KEY", description = "NAMESPACE/KEY, or a NAMESPACE.")
     private String key = "";
 
     @Parameters(
             index = "1",
             arity = "0..1",
             paramLabel = "VERSION",
-            description = "The version of the key to go back to; see 'latchkey history'.")
+            description = "Version of the key to restore; see 'latchkey history'.")
     private @Nullable Long version;
 
     @Option(
@@ -48,26 +48,26 @@ public final class RollbackCommand extends ApiCommand {
             paramLabel = "N[,N...]",
             split = ",",
             hideParamSyntax = true,
-            description = "Take back what this release changed; of several, one after the other.")
+            description = "Undo the changes of these releases, in the given order.")
     private @Nullable List<Integer> undone;
 
-    @Option(names = "--force", description = "With --release: also keys that were changed again since.")
+    @Option(names = "--force", description = "With --release: also revert keys that have changed since.")
     private boolean force;
 
-    @Option(names = "--to-release", paramLabel = "N", description = "The whole namespace as it was after this release.")
+    @Option(names = "--to-release", paramLabel = "N", description = "Restore the whole namespace as of this release.")
     private @Nullable Integer release;
 
-    @Option(names = "--at", paramLabel = "TIME", description = "The whole namespace as it was then; also a zxid.")
+    @Option(names = "--at", paramLabel = "TIME", description = "Restore the whole namespace as of this time or zxid.")
     private @Nullable String at;
 
     @Option(
             names = "--with-settings",
-            description = "First bring back a namespace that was deleted with its settings, drafts and gray releases.")
+            description = "First restore a deleted namespace with its settings, drafts and gray releases.")
     private boolean withSettings;
 
     @Option(
             names = "--override",
-            description = "Of a namespace, past its review; takes a comment and the right to administer it.")
+            description = "For a namespace: bypass review. Requires --comment and the administer permission.")
     private boolean override;
 
     @Option(
@@ -88,7 +88,7 @@ public final class RollbackCommand extends ApiCommand {
         long ways =
                 Stream.of(version, undone, release, at).filter(Objects::nonNull).count();
         if (ways > 1 || (ways == 0 && !withSettings)) {
-            throw misused("give one of VERSION, --release, --to-release and --at");
+            throw misused("specify exactly one of VERSION, --release, --to-release and --at");
         }
         if (version != null && dryRun) {
             throw misused("--dry-run requires --release, --to-release or --at");
@@ -99,9 +99,8 @@ public final class RollbackCommand extends ApiCommand {
     private Answer namespace() throws InterruptedException {
         KeyName name = KeyName.parsePrefix(key);
         if (!name.key().isEmpty() || signature.ifVersion != null) {
-            throw misused(
-                    "--release, --to-release, --at and --with-settings are for a whole namespace: latchkey rollback "
-                            + name.namespace());
+            throw misused("--release, --to-release, --at and --with-settings apply only to a whole namespace: latchkey"
+                    + " rollback " + name.namespace());
         }
         ApiClient client = client();
         String moment = release != null ? release.toString() : at;
@@ -116,7 +115,7 @@ public final class RollbackCommand extends ApiCommand {
         ArrayNode answers = ApiClient.JSON.createArrayNode();
         if (withSettings) {
             answers.add(client.send("PUT", name.ofNamespace() + RmCommand.WITH_SETTINGS, Map.of(), new byte[0]));
-            forPeople().println(name + " has the settings, drafts and gray releases with which it was deleted");
+            forPeople().println(name + ": restored its settings, drafts and gray releases");
         }
         ObjectNode body = signature.body(override);
         if (report != null) { // older servers reject the field
@@ -180,7 +179,7 @@ public final class RollbackCommand extends ApiCommand {
     private Answer key(long version) throws InterruptedException {
         KeyName name = KeyName.parse(key);
         if (version < 1) {
-            throw new CliFailure("VERSION is 1 or more, not " + version + "; see latchkey history " + name);
+            throw new CliFailure("VERSION must be at least 1, but is " + version + "; see latchkey history " + name);
         }
         @Nullable Long expected = signature.ifVersion;
         JsonNode answer = client().sendJson(
@@ -189,7 +188,7 @@ public final class RollbackCommand extends ApiCommand {
                         Signature.conditions(expected != null ? expected : current(name)),
                         signature.body(false).put("version", version));
         return new Answer(
-                answer, name + " version " + answer.path("version").asText() + ", the value of version " + version);
+                answer, name + " version " + answer.path("version").asText() + ", restored from version " + version);
     }
 
     /**

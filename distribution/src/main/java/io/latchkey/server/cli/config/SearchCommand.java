@@ -15,24 +15,28 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "search",
-        description = "Find keys of all namespaces by words in their names, values and comments.",
+        description = "Search key names, values and comments in all namespaces.",
         footer = {
-            "  latchkey search jdbc           NAMESPACE/KEY:LINE: the line that has it",
-            "  latchkey search pool orders    both words, in any case of letters"
+            "  latchkey search jdbc           prints NAMESPACE/KEY:LINE: and the matching line",
+            "  latchkey search pool orders    match both words, ignoring case"
         })
 public final class SearchCommand extends ApiCommand {
     private static final int PAGE_MAX = 1_000;
 
-    @Parameters(arity = "1..*", paramLabel = "WORD", description = "All of them must be there.")
+    @Parameters(arity = "1..*", paramLabel = "WORD", description = "Words to search for. A key must match all of them.")
     private List<String> words = List.of();
 
-    @Option(names = "--limit", paramLabel = "N", defaultValue = "100", description = "How many keys. Default: 100.")
+    @Option(
+            names = "--limit",
+            paramLabel = "N",
+            defaultValue = "100",
+            description = "Maximum number of keys. Default: 100.")
     private int limit;
 
     @Override
     protected Answer answer() throws InterruptedException {
         if (limit < 1) {
-            throw misused("--limit " + limit + " is not positive");
+            throw misused("--limit must be positive, but is " + limit);
         }
         ObjectNode all = ApiClient.object();
         ArrayNode found = all.putArray("found");
@@ -48,7 +52,7 @@ public final class SearchCommand extends ApiCommand {
         Answer answer = new Answer(
                         all, found.valueStream().map(SearchCommand::line).toList())
                 .with(found.isEmpty() ? ExitCode.NOT_FOUND : ExitCode.OK);
-        return next.isEmpty() ? answer : answer.noting("there may be more: --limit sets how many are shown");
+        return next.isEmpty() ? answer : answer.noting("more results may exist; raise --limit to see them");
     }
 
     private static String line(JsonNode one) {

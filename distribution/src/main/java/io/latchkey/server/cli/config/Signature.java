@@ -16,20 +16,20 @@ public final class Signature {
     @Option(
             names = "--if-version",
             paramLabel = "N",
-            description = "Only if the key has this version now; 0: only if it does not exist.")
+            description = "Apply only if the key is at this version. 0: only if it does not exist.")
     @Nullable
     Long ifVersion;
 
     @Option(
             names = "--author",
             paramLabel = "NAME",
-            description = "Who makes the change. Default: $$LATCHKEY_AUTHOR, else your user name.")
+            description = "Author to record. Default: $$LATCHKEY_AUTHOR, then your user name.")
     private String author = "";
 
     @Option(
             names = {"-m", "--comment"},
             paramLabel = "TEXT",
-            description = "Why; kept with the version.")
+            description = "Comment to record in the history.")
     private String comment = "";
 
     /** Author and comment as the body of a request has them. */
@@ -60,7 +60,8 @@ public final class Signature {
         }
         if (version < 0) {
             throw new CliFailure(
-                    ExitCode.USAGE, "version " + version + " is negative; 0 stands for a key that is absent");
+                    ExitCode.USAGE,
+                    "the version must not be negative, but is " + version + "; use 0 for a key that must not exist");
         }
         return version == 0 ? Map.of("If-None-Match", "*") : Map.of("If-Match", "\"" + version + "\"");
     }
@@ -72,18 +73,18 @@ public final class Signature {
         @Option(
                 names = "--author",
                 paramLabel = "NAME",
-                description = "Who makes the release. Default: $$LATCHKEY_AUTHOR, else your user name.")
+                description = "Author to record. Default: $$LATCHKEY_AUTHOR, then your user name.")
         private String author = "";
 
         @Option(
                 names = {"-m", "--comment"},
                 paramLabel = "TEXT",
-                description = "Why; kept with the release.")
+                description = "Comment to record with the release.")
         private String comment = "";
 
         @Option(
                 names = "--override",
-                description = "Past the review of the namespace; takes a comment and the right to administer it.")
+                description = "Bypass review. Requires --comment and the administer permission on the namespace.")
         private boolean override;
 
         /** The fields of a request for these options. */

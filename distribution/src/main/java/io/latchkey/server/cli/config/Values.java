@@ -40,8 +40,8 @@ public final class Values {
      */
     static String text(JsonNode answer, String name, String save) {
         if (binary(answer)) {
-            throw new CliFailure(name + " has a binary value of " + bytes(answer).length
-                    + " bytes; this writes it to a file: " + save);
+            throw new CliFailure(
+                    name + " has a binary value of " + bytes(answer).length + " bytes; save it with: " + save);
         }
         return answer.path("value").asText();
     }
@@ -50,7 +50,7 @@ public final class Values {
         try {
             Files.write(file, bytes(answer));
         } catch (NoSuchFileException e) {
-            throw new CliFailure("cannot write " + file + ": there is no such directory");
+            throw new CliFailure("cannot write " + file + ": the directory does not exist");
         } catch (IOException e) {
             throw new CliFailure("cannot write " + file + ": " + e);
         }
@@ -69,7 +69,7 @@ public final class Values {
         String before = Table.printable(old.path("value").isNull() ? NOTHING : oldLabel);
         String after = Table.printable(now.path("value").isNull() ? NOTHING : newLabel);
         return binary(old) || binary(now)
-                ? List.of(before + " and " + after + " are not both text, and differ")
+                ? List.of("binary values " + before + " and " + after + " differ")
                 : diff(
                         before,
                         old.path("value").asText(""),

@@ -16,40 +16,44 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "watch",
-        description = "Print changes as they happen, until Ctrl-C; a broken connection is made again and misses none.",
+        description = "Stream changes as they happen.%nRuns until interrupted, and resumes after a reconnect without"
+                + " missing changes.",
         footer = {
             "  latchkey watch orders",
-            "  latchkey watch orders/db/      keys that begin so",
+            "  latchkey watch orders/db/      keys with this prefix",
             "  latchkey watch orders/pool.max --count 1 && systemctl reload orders",
-            "  latchkey watch orders -o json  a line each; its id is for --after"
+            "  latchkey watch orders -o json  one line per event; pass its id to --after"
         })
 public final class WatchCommand extends ApiCommand {
-    @Parameters(paramLabel = "NAMESPACE[/PREFIX]", description = "Whose changes.")
+    @Parameters(paramLabel = "NAMESPACE[/PREFIX]", description = "Namespace or key prefix to watch.")
     private String prefix = "";
 
-    @Option(names = "--count", paramLabel = "N", description = "End after so many changes.")
+    @Option(names = "--count", paramLabel = "N", description = "Exit after N changes.")
     private long count = Long.MAX_VALUE;
 
     @Option(
             names = "--timeout",
             paramLabel = "TIME",
             converter = DurationText.class,
-            description = "Look for a node so long at the beginning, like 60s. Default: one try at each.")
+            description = "Maximum time to retry the initial connection, such as 60s. Default: try each server once.")
     private Duration timeout = Duration.ZERO;
 
-    @Option(names = "--after", paramLabel = "ID", description = "Begin behind the event with this id, not with now.")
+    @Option(
+            names = "--after",
+            paramLabel = "ID",
+            description = "Resume after the event with this ID. Default: start now.")
     private String after = "";
 
     @Override
     protected Answer answer() throws InterruptedException {
         KeyName wanted = KeyName.parsePrefix(prefix);
         if (count < 1) {
-            throw misused("--count " + count + " is not positive");
+            throw misused("--count must be positive, but is " + count);
         }
         ChangeStream stream = new ChangeStream(client(), wanted.ofNamespace() + "/events", this::say);
         stream.resumeBehind(after);
         stream.lookFor(timeout);
-        stream.whenConnected(() -> say("waiting for changes of " + prefix + ", until Ctrl-C"));
+        stream.whenConnected(() -> say("watching " + prefix + "; press Ctrl-C to stop"));
         stream.follow(event -> take(wanted, event));
         return Answer.NONE;
     }

@@ -13,19 +13,19 @@ import picocli.CommandLine.Parameters;
         name = "zookeeper",
         sortOptions = false,
         description = {
-            "Write the data of a server that has stopped as a snapshot that Apache ZooKeeper 3.5 to 3.9 starts from.",
-            "Znodes keep all fields of their Stat and their ACLs, and later transactions get greater numbers. What only"
-                    + " Latchkey has stays behind: users, roles, and the history of configuration keys."
+            "Export a stopped server's data as a ZooKeeper snapshot.",
+            "Apache ZooKeeper 3.5 to 3.9 can start from the snapshot. Znodes retain their Stat and ACLs, and"
+                    + " zxids continue to increase. Users, roles and configuration history are not exported."
         },
         footer = {
             "  latchkey export zookeeper /var/lib/zookeeper",
             "",
-            "Give each server of the ensemble a copy of the new directory, then start them.",
+            "Copy the new directory to each ZooKeeper server, then start them.",
             "",
-            "Exit codes: 0 done, 1 refused or failed, 2 wrong usage."
+            "Exit codes: 0 success, 1 failure, 2 usage error."
         })
 public final class ExportZooKeeperCommand extends ClientCommand {
-    @Parameters(paramLabel = "DIR", description = "ZooKeeper's dataDir, without data in it; made if it is missing.")
+    @Parameters(paramLabel = "DIR", description = "ZooKeeper's dataDir. Must contain no data; created if missing.")
     private Path to = Path.of("");
 
     @Mixin
@@ -37,12 +37,12 @@ public final class ExportZooKeeperCommand extends ClientCommand {
         OfflineExport.Outcome done = new OfflineExport(this::say).run(from.dataDir(), from.logDir(), to);
         if (done.mortal() > 0) {
             say(String.format(
-                    "NOTE: %,d znodes have a time to live. Start ZooKeeper with -Dzookeeper.extendedTypesEnabled=true:"
-                            + " otherwise it takes them for ephemerals of a lost session and deletes them",
+                    "NOTE: %,d znodes have a TTL. Start ZooKeeper with -Dzookeeper.extendedTypesEnabled=true, or it will"
+                            + " delete them as ephemerals of an expired session",
                     done.mortal()));
         }
         out().printf(
-                        "%,d znodes and %,d sessions, as of transaction 0x%x, are in %s%n",
+                        "exported %,d znodes and %,d sessions as of transaction 0x%x to %s%n",
                         done.znodes(), done.sessions(), done.zxid(), done.file());
         return ExitCode.OK;
     }

@@ -26,36 +26,38 @@ import picocli.CommandLine.Parameters;
         sortOptions = false,
         abbreviateSynopsis = true,
         description = {
-            "Take over the data of Apache ZooKeeper 3.4 to 3.9.",
+            "Import data from Apache ZooKeeper 3.4 to 3.9.",
             "",
-            "From its files, with everything: make the data directory of a server from that of a ZooKeeper that has"
-                    + " stopped. Znodes with all fields of their Stat, ACLs, containers, times to live, quotas and the"
-                    + " number of the last transaction are kept, and so are sessions: a client that comes back in time goes"
-                    + " on with its own, and the ephemerals of those who don't go when their timeout is over.",
+            "Offline import creates a Latchkey data directory from the files of a stopped ZooKeeper server. It"
+                    + " preserves Stat, ACLs, containers, TTLs, quotas, the last zxid and sessions. Clients that reconnect"
+                    + " within their session timeout keep their sessions and ephemerals.",
             "",
-            "Or with --live, while it runs, so that applications move within seconds: copy the tree to Latchkey servers that"
-                    + " run, follow its changes, and at the switch make sure that nothing is missing. A client can copy"
-                    + " data, ACLs and numbers of sequential znodes, and nothing else: versions, times and transaction"
-                    + " numbers (zxids) begin anew, ephemerals and sessions stay behind, and containers and znodes with a"
-                    + " time to live become plain ones."
+            "Live import (--live) copies a running ZooKeeper to running Latchkey servers, replicates its changes"
+                    + " and verifies the copy at cutover, so downtime is a few seconds. It preserves only data, ACLs and"
+                    + " sequence numbers. Versions, times and zxids are reset, sessions and ephemerals are not copied, and"
+                    + " container and TTL znodes become persistent."
         },
         footer = {
-            "  latchkey import zookeeper /var/lib/zookeeper         for this machine's service",
+            "  latchkey import zookeeper /var/lib/zookeeper         into the local service's data directory",
             "  latchkey import zookeeper /var/lib/zookeeper --zookeeper-logs /journal/zookeeper --data-dir data",
             "  latchkey import zookeeper --live zk1:2181,zk2:2181 --server latchkey1:2181",
             "",
-            "ZooKeeper's files stay as they are; the new ones belong to the owner of their directory. For several servers, give each a copy of the new directory.",
+            "ZooKeeper's files are not modified. The new files get the owner of their directory. For a cluster,"
+                    + " copy the new directory to each server.",
             "",
-            "Exit codes: 0 done, 1 refused or failed, 2 wrong usage, 5 no server answers, 130 ended by Ctrl-C."
+            "Exit codes: 0 success, 1 failure, 2 usage error, 5 no server reachable, 130 interrupted."
         })
 public final class ImportZooKeeperCommand extends ClientCommand {
-    @Parameters(arity = "0..1", paramLabel = "DATADIR", description = "ZooKeeper's dataDir, or the version-2 in it.")
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "DATADIR",
+            description = "ZooKeeper's dataDir, or its version-2 subdirectory.")
     private @Nullable Path from;
 
     @Option(
             names = "--zookeeper-logs",
             paramLabel = "DIR",
-            description = "ZooKeeper's dataLogDir, if its zoo.cfg has one.")
+            description = "ZooKeeper's dataLogDir, if it is set in zoo.cfg.")
     private @Nullable Path fromLogs;
 
     @Mixin
@@ -68,7 +70,7 @@ public final class ImportZooKeeperCommand extends ClientCommand {
     protected int run() throws InterruptedException, IOException {
         Path dataDir = from;
         if ((dataDir == null) != live.wanted()) {
-            throw misused("give DATADIR, of a ZooKeeper that has stopped, or --live HOST:PORT, of one that runs");
+            throw misused("specify either DATADIR of a stopped ZooKeeper or --live HOST:PORT of a running one");
         }
         return dataDir == null ? follow() : take(dataDir);
     }
@@ -79,7 +81,7 @@ public final class ImportZooKeeperCommand extends ClientCommand {
                 .run(dataDir, fromLogs == null ? dataDir : fromLogs, to.dataDir(), to.logDir());
         done.notices().forEach(notice -> say("NOTE: " + notice));
         out().printf(
-                        "%,d znodes and %,d sessions with %,d ephemerals, as of transaction 0x%x, are in %s%n",
+                        "imported %,d znodes and %,d sessions with %,d ephemerals as of transaction 0x%x into %s%n",
                         done.znodes(), done.sessions(), done.ephemerals(), done.zxid(), to.dataDir());
         out().println(to.start());
         return ExitCode.OK;
@@ -89,11 +91,11 @@ public final class ImportZooKeeperCommand extends ClientCommand {
         try (LiveImport copy = new LiveImport(live.plan(), this::say, this::entered)) {
             int znodes = copy.run();
             out().printf(
-                            "nothing is missing: all %,d znodes of ZooKeeper, as of transaction 0x%x, are in Latchkey. Start the"
+                            "verified: all %,d znodes of ZooKeeper as of transaction 0x%x are in Latchkey. Start the"
                                     + " applications with Latchkey's address%n",
                             znodes, copy.zxid());
             if (copy.ephemerals() > 0) {
-                out().printf("%,d ephemerals stayed behind: their owners make them again%n", copy.ephemerals());
+                out().printf("%,d ephemerals were not copied; their owners re-create them%n", copy.ephemerals());
             }
             return ExitCode.OK;
         } catch (LiveImport.Refused e) {
@@ -128,26 +130,26 @@ public final class ImportZooKeeperCommand extends ClientCommand {
         @Option(
                 names = "--live",
                 paramLabel = "HOST:PORT[,...]",
-                description = "Copy from a ZooKeeper that runs, and follow it until you switch.")
+                description = "Copy from a running ZooKeeper and replicate its changes until cutover.")
         private @Nullable String live;
 
         @Option(
                 names = "--server",
                 paramLabel = "HOST:PORT[,...]",
                 defaultValue = "localhost:2181",
-                description = "With --live: the Latchkey servers to copy to. Default: $$LATCHKEY_SERVER, else"
-                        + " those in $$LATCHKEY_API, else localhost:2181.")
+                description =
+                        "With --live: the destination Latchkey servers. Default: $$LATCHKEY_SERVER, then the servers in"
+                                + " $$LATCHKEY_API, then localhost:2181.")
         private String server = "localhost:2181";
 
         @Option(
                 names = "--resume",
-                description = "With --live: go on after an interruption. Overwrites Latchkey's tree.")
+                description = "With --live: resume an interrupted import. Overwrites the data in Latchkey.")
         private boolean resume;
 
         @Option(
                 names = "--once",
-                description =
-                        "With --live: don't wait for Enter, for scripts that have stopped the applications before.")
+                description = "With --live: cut over without waiting for Enter. Stop the applications first.")
         private boolean once;
 
         @Option(
@@ -155,25 +157,25 @@ public final class ImportZooKeeperCommand extends ClientCommand {
                 paramLabel = "TIME",
                 converter = DurationText.class,
                 defaultValue = "10m",
-                description =
-                        "With --live: how long to wait for the first answer of each side. Default: ${DEFAULT-VALUE}.")
+                description = "With --live: connection timeout for each side. Default: ${DEFAULT-VALUE}.")
         private Duration patience = Duration.ofMinutes(10);
 
         @Option(
                 names = "--super-file",
                 paramLabel = "FILE",
                 description =
-                        "With --live: file with USER:PASSWORD of the super user (superDigest) of both, for znodes that"
-                                + " not everybody may read and change.")
+                        "With --live: file containing USER:PASSWORD of the super user (superDigest) on both sides, for"
+                                + " znodes protected by ACLs.")
         private @Nullable Path superFile;
 
         @Option(
                 names = "--zookeeper-ca",
                 paramLabel = "FILE",
-                description = "With --live: connect to ZooKeeper by TLS. Who has signed its certificate, in PEM.")
+                description =
+                        "With --live: connect to ZooKeeper over TLS, and verify it with this CA certificate (PEM).")
         private @Nullable Path zooKeeperAuthority;
 
-        @Option(names = "--tls", description = "With --live: connect to Latchkey by TLS. --ca and --cert include it.")
+        @Option(names = "--tls", description = "With --live: connect to Latchkey over TLS. Implied by --ca and --cert.")
         private boolean tls;
 
         @Mixin
@@ -192,10 +194,11 @@ public final class ImportZooKeeperCommand extends ClientCommand {
                 }
                 ClientOptions.Builder to = target();
                 if (superFile != null) {
-                    String[] proof =
-                            SecretFile.read(superFile, "the super user").strip().split(":", 2);
+                    String[] proof = SecretFile.read(superFile, "the super user's credentials")
+                            .strip()
+                            .split(":", 2);
                     if (proof.length < 2) {
-                        throw new CliFailure(ExitCode.USAGE, superFile + " does not hold USER:PASSWORD");
+                        throw new CliFailure(ExitCode.USAGE, superFile + " must contain USER:PASSWORD");
                     }
                     from.digest(proof[0], proof[1]);
                     to.digest(proof[0], proof[1]);

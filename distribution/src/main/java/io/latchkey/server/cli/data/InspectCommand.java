@@ -36,10 +36,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "inspect",
         description = {
-            "Look at the journal and the snapshots of a server offline: what is there, whether it is sound, where two"
-                    + " servers part, what a transaction did.",
-            "Reads only, and takes no lock: also what was set aside (damaged-<n>), a copy, or the directory of a server"
-                    + " that runs, of which it may see the latest writes in part."
+            "Inspect, verify or compare journals and snapshots offline.",
+            "Read-only, and takes no lock. Also works on quarantined data (damaged-<n>), on copies, and on the"
+                    + " directory of a running server, whose latest writes may be incomplete."
         },
         subcommands = {
             InspectCommand.ListData.class,
@@ -53,20 +52,21 @@ import picocli.CommandLine.Parameters;
             "  latchkey inspect diff node-1/data node-2/data",
             "  latchkey inspect show 3:1042 /var/lib/latchkey/data",
             "",
-            "Exit codes: 0 done, sound or equal; 1 not so, or nothing to read; 2 wrong usage; 3 no such transaction."
+            "Exit codes: 0 success, valid or equal; 1 corrupt, different or no data; 2 usage error; 3"
+                    + " transaction not found."
         })
 public final class InspectCommand extends CommandGroup {
     @Command(
             name = "list",
-            description = "List the segments of the journal and the snapshots, and say what they amount to.",
+            description = "List the journal segments and snapshots.",
             footer = {
                 "  latchkey inspect list /var/lib/latchkey/data",
                 "  latchkey inspect list data --log-dir /journal -o json | jq .journal.last",
                 "",
-                "RECORDS are all that a segment of the journal has, COUNT those that are valid: the next"
-                        + " start discards the others. SOUND tells whether a snapshot has no damage.",
+                "RECORDS is the number of records in a segment, and VALID the number that the next start retains."
+                        + " INTACT shows whether a snapshot passes its checksum.",
                 "",
-                "Exit codes: 0 done, 1 nothing to read there, 2 wrong usage."
+                "Exit codes: 0 success, 1 no data found, 2 usage error."
             })
     static final class ListData extends InspectingCommand {
         @Parameters(paramLabel = "DIR", description = InspectingCommand.DIRECTORY)
@@ -78,23 +78,23 @@ public final class InspectCommand extends CommandGroup {
             ObjectNode json = json(data);
             Function<JsonNode, String> name =
                     each -> Path.of(each.path("file").asText()).getFileName().toString();
-            List<String> lines = new ArrayList<>(Table.of("SEGMENT, RECORDS, COUNT=counted, BYTES, AFTER, UP TO=last")
+            List<String> lines = new ArrayList<>(Table.of("SEGMENT, RECORDS, VALID=counted, BYTES, AFTER, UP TO=last")
                     .with("SEGMENT", name)
                     .rows(json.path("segments"))
                     .lines());
             lines.add("");
-            lines.addAll(Table.of("SNAPSHOT, ZXID, BYTES, SOUND")
+            lines.addAll(Table.of("SNAPSHOT, ZXID, BYTES, INTACT=sound")
                     .with("SNAPSHOT", name)
-                    .with("SOUND", each -> each.path("problem").isNull() ? "yes" : "NO")
+                    .with("INTACT", each -> each.path("problem").isNull() ? "yes" : "NO")
                     .rows(json.path("snapshots"))
                     .lines());
             lines.add("");
             JournalReport journal = data.journal();
             lines.add("history: " + journal.log().size() + " transactions"
-                    + (journal.floor() == 0 ? " since the ensemble began" : " after " + zxid(journal.floor()))
+                    + (journal.floor() == 0 ? " since the cluster was created" : " after " + zxid(journal.floor()))
                     + (journal.log().isEmpty() ? "" : ", up to " + zxid(journal.last())));
             lines.add("epochs: accepted " + journal.epochs().acceptedEpoch() + ", current "
-                    + journal.epochs().currentEpoch() + "; label of the disk " + label(journal));
+                    + journal.epochs().currentEpoch() + "; disk label " + label(journal));
             Answer answer = new Answer(json, lines);
             return print(journal.problem() == null || asJson() ? answer : answer.noting(journal.problem()));
         }
@@ -103,7 +103,7 @@ public final class InspectCommand extends CommandGroup {
             long disk = journal.epochs().disk();
             return disk < 0
                     ? "none yet"
-                    : disk == 0 ? "0 (this server has had a vote since the ensemble began)" : Long.toString(disk);
+                    : disk == 0 ? "0 (a voting member since the cluster was created)" : Long.toString(disk);
         }
 
         private static ObjectNode json(DataSet data) {
@@ -144,12 +144,12 @@ public final class InspectCommand extends CommandGroup {
 
     @Command(
             name = "verify",
-            description = "Check all checksums and digests, and that snapshots and journal lead to the same tree.",
+            description = "Verify checksums, digests and the consistency of snapshots and journal.",
             footer = {
                 "  latchkey inspect verify /var/lib/latchkey/data",
-                "  latchkey inspect verify backup/data && echo sound",
+                "  latchkey inspect verify backup/data && echo valid",
                 "",
-                "Exit codes: 0 no damage found, 1 damage found or nothing to read there, 2 wrong usage."
+                "Exit codes: 0 no corruption, 1 corruption or no data found, 2 usage error."
             })
     static final class VerifyData extends InspectingCommand {
         @Parameters(paramLabel = "DIR", description = InspectingCommand.DIRECTORY)
@@ -167,9 +167,9 @@ public final class InspectCommand extends CommandGroup {
             }
             List<String> lines = new ArrayList<>(
                     found.problems().stream().map(Table::printable).toList());
-            lines.add((sound ? "sound: no damage found; " : "NOT SOUND: ") + found.replayed() + " transactions replayed"
+            lines.add((sound ? "OK: no corruption found; " : "CORRUPT: ") + found.replayed() + " transactions replayed"
                     + (tree == null
-                            ? ", and no tree to begin with"
+                            ? ", and no initial tree was found"
                             : ", up to " + (tree.zxid() == 0 ? "an empty tree" : zxid(tree.zxid())) + ", "
                                     + tree.nodeCount() + " znodes, digest " + Long.toHexString(tree.digest())));
             return print(new Answer(json, lines).with(sound ? ExitCode.OK : ExitCode.FAILED));
@@ -179,31 +179,30 @@ public final class InspectCommand extends CommandGroup {
     @Command(
             name = "diff",
             description = {
-                "Find the first transaction that two servers don't have alike, by zxid and content, and"
-                        + " snapshots of one zxid"
-                        + " with different trees.",
-                "More transactions at the end of one server are no difference: the other may not have received them yet."
-                        + " Transactions that are not committed may differ until a leader has decided."
+                "Find the first transaction in which two servers differ.%nAlso reports snapshots with the same zxid"
+                        + " but different content.",
+                "Additional transactions at the end of one journal are not a difference, because the other server"
+                        + " may lag. Uncommitted transactions can differ until a leader is elected."
             },
             footer = {
                 "  latchkey inspect diff node-1/data node-2/data",
                 "  latchkey inspect diff /var/lib/latchkey/data /var/lib/latchkey/data/damaged-1",
                 "",
-                "Exit codes: 0 no difference, 1 there is one, 2 wrong usage."
+                "Exit codes: 0 no difference, 1 difference found, 2 usage error."
             })
     static final class DiffData extends InspectingCommand {
-        @Parameters(index = "0", paramLabel = "DIR1", description = "Data directory of one server.")
+        @Parameters(index = "0", paramLabel = "DIR1", description = "Data directory of the first server.")
         private Path left = Path.of("");
 
-        @Parameters(index = "1", paramLabel = "DIR2", description = "Data directory of the other.")
+        @Parameters(index = "1", paramLabel = "DIR2", description = "Data directory of the second server.")
         private Path right = Path.of("");
 
         @Override
         protected int run() throws IOException {
             if (logDir() != null) {
-                throw misused("--log-dir names the journal of one server only: copy journal and snapshots of each"
-                        + " server into one"
-                        + " directory, and compare these two");
+                throw misused(
+                        "--log-dir is not supported by diff; copy each server's journal and snapshots into one directory and"
+                                + " compare those");
             }
             DataSet one = read(left);
             DataSet two = read(right);
@@ -221,28 +220,27 @@ public final class InspectCommand extends CommandGroup {
             warnIfShortened(two);
             Difference.Finding first = difference.first();
             if (first != null) {
-                out().println("they part at " + zxid(first.zxid()) + ":");
+                out().println("the journals diverge at " + zxid(first.zxid()) + ":");
                 out().println("  " + one.directory() + " has " + Table.printable(first.left()));
                 out().println("  " + two.directory() + " has " + Table.printable(first.right()));
             } else if (difference.compared() == 0) {
-                out().println("no difference, but no transaction in common either: " + extent(one) + ", "
-                        + extent(two));
+                out().println("no difference, but no common transactions either: " + extent(one) + ", " + extent(two));
             } else {
-                out().println("no difference: " + difference.compared() + " transactions are the same, up to "
+                out().println("no difference: " + difference.compared() + " transactions are identical, up to "
                         + zxid(difference.upTo()) + "; " + extent(one) + ", " + extent(two));
             }
         }
 
         private void warnIfShortened(DataSet data) {
             if (data.journal().problem() != null) {
-                say("compared only up to a problem in " + data.directory() + ": "
+                say("compared only up to an error in " + data.directory() + ": "
                         + data.journal().problem());
             }
         }
 
         private static String extent(DataSet data) {
             String last = zxid(data.journal().last());
-            return data.directory() + " goes up to " + (last.isEmpty() ? "nothing" : last);
+            return data.directory() + " " + (last.isEmpty() ? "has no transactions" : "ends at " + last);
         }
 
         private static ObjectNode json(DataSet one, DataSet two, Difference difference) {
@@ -267,18 +265,21 @@ public final class InspectCommand extends CommandGroup {
 
     @Command(
             name = "show",
-            description = "Show a transaction of the journal: where it is, what it does, in whose name.",
+            description = "Show the location, content and origin of a transaction.",
             footer = {
-                "  latchkey inspect show 3:1042 /var/lib/latchkey/data       epoch 3, number 1042",
-                "  latchkey inspect show 0x300000412 /var/lib/latchkey/data  as ZooKeeper writes it",
+                "  latchkey inspect show 3:1042 /var/lib/latchkey/data       epoch 3, counter 1042",
+                "  latchkey inspect show 0x300000412 /var/lib/latchkey/data  in ZooKeeper's notation",
                 "",
-                "Exit codes: 0 done, 2 wrong usage, 3 the journal does not have it."
+                "Exit codes: 0 success, 2 usage error, 3 transaction not found."
             })
     static final class ShowTransaction extends InspectingCommand {
         private static final Pattern PAIR = Pattern.compile("(\\d{1,10}):(\\d{1,10})");
         private static final Pattern HEX = Pattern.compile("0x([0-9a-fA-F]{1,16})");
 
-        @Parameters(index = "0", paramLabel = "ZXID", description = "As epoch:number, or 0x and hexadecimal.")
+        @Parameters(
+                index = "0",
+                paramLabel = "ZXID",
+                description = "Transaction ID, as epoch:counter or as 0x and hexadecimal digits.")
         private String zxid = "";
 
         @Parameters(index = "1", paramLabel = "DIR", description = InspectingCommand.DIRECTORY)
@@ -291,8 +292,8 @@ public final class InspectCommand extends CommandGroup {
             if (found.isEmpty()) {
                 throw new CliFailure(
                         ExitCode.NOT_FOUND,
-                        "the journal in " + directory + " has no record of " + Zxid.toString(wanted)
-                                + "; 'latchkey inspect list' shows what it has");
+                        "transaction " + Zxid.toString(wanted) + " not found in the journal in " + directory
+                                + "; see 'latchkey inspect list'");
             }
             if (asJson()) {
                 ArrayNode all = ApiClient.JSON.createArrayNode();
@@ -314,23 +315,23 @@ public final class InspectCommand extends CommandGroup {
                 long epoch = Long.parseLong(pair.group(1));
                 long counter = Long.parseLong(pair.group(2));
                 if (Math.max(epoch, counter) > Zxid.COUNTER_MAX) {
-                    throw misused("'" + zxid + "' is no zxid: epoch and number are at most " + Zxid.COUNTER_MAX);
+                    throw misused("invalid zxid '" + zxid + "'; epoch and counter must not exceed " + Zxid.COUNTER_MAX);
                 }
                 return Zxid.of(epoch, counter);
             }
-            throw misused("'" + zxid + "' is no zxid; write it as 3:1042 or 0x300000412");
+            throw misused("invalid zxid '" + zxid + "'; expected a form such as 3:1042 or 0x300000412");
         }
 
         private void print(TxnReport report) {
             out().println(Zxid.toString(report.zxid()) + " (0x" + Long.toHexString(report.zxid()) + "), "
                     + report.bytes() + " bytes, "
-                    + (report.inHistory() ? "in the history" : "NOT in the history: cut off or replaced"));
+                    + (report.inHistory() ? "in the history" : "NOT in the history: truncated or replaced"));
             out().println("  record " + report.position().ordinal() + " of "
                     + report.position().file() + ", up to offset "
                     + report.position().endOffset());
             TxnRecord txn = report.txn();
             if (txn == null) {
-                out().println("  can't be decoded");
+                out().println("  cannot be decoded");
             } else {
                 out().println("  " + Table.printable(TxnText.of(txn.txn())));
                 out().println("  by server " + txn.originServer() + ", session 0x" + Long.toHexString(txn.sessionId())
@@ -366,13 +367,9 @@ public final class InspectCommand extends CommandGroup {
 
     /** A command that looks at data files. */
     private abstract static class InspectingCommand extends PrintingCommand {
-        static final String DIRECTORY =
-                "Data directory of a server, or a directory damaged-<n> in it, where a server has put damaged files.";
+        static final String DIRECTORY = "A server's data directory, or a quarantine directory (damaged-<n>) inside it.";
 
-        @Option(
-                names = "--log-dir",
-                paramLabel = "DIR",
-                description = "Where the journal is, if data.logDir puts it elsewhere.")
+        @Option(names = "--log-dir", paramLabel = "DIR", description = "Journal directory, if data.logDir is set.")
         private @Nullable Path logDir;
 
         final @Nullable Path logDir() {
@@ -382,8 +379,7 @@ public final class InspectCommand extends CommandGroup {
         final DataSet read(Path directory) throws IOException {
             DataSet data = DataSet.read(directory, logDir);
             if (data.user() != null) {
-                say(data.directory() + " is in use by process " + data.user()
-                        + ": its newest changes may be missing here");
+                say(data.directory() + " is in use by process " + data.user() + "; its latest changes may be missing");
             }
             return data;
         }

@@ -41,21 +41,21 @@ import picocli.CommandLine.Parameters;
         name = "restore",
         sortOptions = false,
         description = {
-            "Make the data directory of a server of a backup; or, with --only, give some keys of the running cluster what"
-                    + " they have in it.",
-            "For a data directory, whose files will belong to its owner: stop all servers of the ensemble, restore the same file with the same options on each, then start them. None"
-                    + " may start empty: two empty ones could outvote the third.",
-            "Locks and sessions of the time of the backup have ended, and clients start over: they hear that their session"
-                    + " has expired. Who belongs to the ensemble is as peers.servers says."
+            "Restore a data directory, or selected keys, from a backup.",
+            "To restore a cluster, stop all servers, restore the same file with the same options on each, then"
+                    + " start them. Do not start any server empty, because two empty servers could outvote the third. The"
+                    + " files get the owner of the data directory.",
+            "Sessions and locks are not restored, so clients receive a session expiry. The members are taken"
+                    + " from peers.servers. With --only, the cluster keeps running and only the selected keys change."
         },
         footer = {
-            "  latchkey restore latchkey.backup                     of this machine's service",
-            "  latchkey restore latchkey.backup --replace           the same, if it has data already",
+            "  latchkey restore latchkey.backup                     into the local service's data directory",
+            "  latchkey restore latchkey.backup --replace           replace its existing data",
             "  latchkey restore latchkey.backup --data-dir DIR",
             "  latchkey restore latchkey.backup --only orders/pool.max --dry-run",
-            "  latchkey restore latchkey.backup --only orders/db/   a folder of keys",
+            "  latchkey restore latchkey.backup --only orders/db/   the keys under a prefix",
             "  latchkey restore latchkey.backup --only orders --prune",
-            "  age -d -i KEY latchkey.age | latchkey restore -      without the backup on a disk",
+            "  age -d -i KEY latchkey.age | latchkey restore -      from an encrypted backup",
             "",
             ExitCode.HELP
         })
@@ -65,28 +65,28 @@ public final class RestoreCommand extends PrintingCommand {
 
     @Parameters(
             paramLabel = "FILE",
-            description = "What 'latchkey backup' has saved, or a snapshot-* of a server. '-' is standard input.")
+            description = "A file from 'latchkey backup', or a server's snapshot-* file. '-' reads standard input.")
     private Path file = Path.of("");
 
     @Mixin
     private final ServerDataOptions data = new ServerDataOptions();
 
-    @Option(names = "--replace", description = "Set aside the data that is there, in a directory damaged-<n>.")
+    @Option(names = "--replace", description = "Move existing data to a directory named damaged-<n>.")
     private boolean replace;
 
     @Option(
             names = "--revoke-tokens",
-            description = "Let no token count any more that is in the backup, so that none comes back to life that was"
-                    + " revoked since. Applications need new ones.")
+            description =
+                    "Revoke all access tokens in the backup, so that tokens revoked since then do not become valid"
+                            + " again. Applications need new tokens.")
     private boolean revokeTokens;
 
     @Option(
             names = "--epoch",
             paramLabel = "N",
             description =
-                    "Begin with this epoch. Needed where the same backup is restored a second time. The command says"
-                            + " which one when it replaces the data of the first time. For an empty directory, add 65536 to the"
-                            + " epoch that the first restore has told.")
+                    "Initial epoch. Required when the same backup is restored a second time; with --replace, the error"
+                            + " message gives the value. For an empty directory, add 65536 to the epoch of the first restore.")
     private @Nullable Long epoch;
 
     @Mixin
@@ -117,31 +117,31 @@ public final class RestoreCommand extends PrintingCommand {
         for (OptionSpec given : spec().commandLine().getParseResult().matchedOptions()) {
             boolean ofDirectory = OF_DIRECTORY.contains(given.longestName());
             if (keys.wanted() && ofDirectory) {
-                throw misused(
-                        given.longestName() + " is for the data directory of a stopped server, and --only for keys"
-                                + " of the running cluster: leave out one of them");
+                throw misused(given.longestName()
+                        + " applies to the data directory of a stopped server and cannot be combined with --only");
             } else if (!keys.wanted() && !ofDirectory) {
-                throw misused(given.longestName() + " is for keys of the running cluster: say which, by --only"
-                        + " NAMESPACE/KEY. Without --only this makes the data directory of a stopped server");
+                throw misused(given.longestName()
+                        + " requires --only NAMESPACE/KEY; without --only, this command restores the data directory of a"
+                        + " stopped server");
             }
         }
     }
 
     private void tell(BackupRestore.Outcome done, ServerDataOptions.Place to) {
         if (done.aside() != null) {
-            out().println("what was there is in " + done.aside());
+            out().println("moved the previous data to " + done.aside());
         }
         out().printf(
-                        "%,d znodes, as of transaction 0x%x, are in %s; %,d sessions of that time have ended%n",
+                        "restored %,d znodes as of transaction 0x%x into %s; %,d sessions were expired%n",
                         done.znodes(), done.zxid(), to.dataDir(), done.sessions());
         if (done.tokens() > 0) {
             say(String.format(
-                    "NOTE: %,d tokens count as at the time of the backup, also those that were revoked since: look at"
-                            + " 'latchkey tokens list', or restore with --revoke-tokens. Users and passwords are of that"
-                            + " time too",
+                    "NOTE: %,d access tokens are valid as of the backup, including any that were revoked later; review"
+                            + " 'latchkey tokens list', or restore with --revoke-tokens. Users and passwords are also as of the"
+                            + " backup",
                     done.tokens()));
         }
-        out().println("do the same on every server of the ensemble; all begin with epoch " + done.epoch());
+        out().println("repeat this on every server of the cluster; all must start with epoch " + done.epoch());
         out().println("then " + to.start());
     }
 
@@ -151,12 +151,11 @@ public final class RestoreCommand extends PrintingCommand {
                 names = "--only",
                 paramLabel = "KEY",
                 description =
-                        "Leave servers and their data directories alone: give this key of the running cluster the value"
-                                + " that it has in FILE. With NAMESPACE/FOLDER/ or NAMESPACE, all keys there, as one release."
-                                + " The options below belong to this.")
+                        "Restore only this key, NAMESPACE/FOLDER/ or NAMESPACE into the running cluster, as a release. Data"
+                                + " directories are not touched.")
         private @Nullable String only;
 
-        @Option(names = "--prune", description = "Delete the keys there that FILE does not have.")
+        @Option(names = "--prune", description = "With --only: delete keys that are not in the backup.")
         private boolean prune;
 
         @Mixin
@@ -179,7 +178,7 @@ public final class RestoreCommand extends PrintingCommand {
             boolean folder = wanted.key().isEmpty() || wanted.key().endsWith("/");
             if (prune && !folder) {
                 throw new CliFailure(
-                        ExitCode.USAGE, "--prune is for a folder or a namespace, and " + wanted + " is a key");
+                        ExitCode.USAGE, "--prune requires a folder or a namespace, but " + wanted + " is a key");
             }
             SortedMap<String, byte[]> then = read(backup, wanted, folder);
             ApiClient client = api.client();
@@ -195,7 +194,7 @@ public final class RestoreCommand extends PrintingCommand {
             }
             String back = run.wayBack(done);
             if (back != null) {
-                out.println("take it back by: " + back);
+                out.println("undo with: " + back);
             }
             long others = folder && !prune
                     ? live.byKey().keySet().stream()
@@ -203,8 +202,8 @@ public final class RestoreCommand extends PrintingCommand {
                             .count()
                     : 0;
             if (others > 0) {
-                say.accept(others + (others == 1 ? " key stays, which " : " keys stay, which ") + backup
-                        + " does not have; --prune deletes what it does not have");
+                say.accept("" + others + (others == 1 ? " key is" : " keys are") + " missing from " + backup
+                        + " and left unchanged; --prune deletes such keys");
             }
             return done;
         }
@@ -244,7 +243,7 @@ public final class RestoreCommand extends PrintingCommand {
         private static CliFailure missing(String what, List<String> others) {
             return new CliFailure(
                     ExitCode.NOT_FOUND,
-                    what + (others.isEmpty() ? "" : ", but " + Table.some(others)) + "; nothing was changed");
+                    what + (others.isEmpty() ? "" : "; it contains " + Table.some(others)) + "; nothing was changed");
         }
 
         private static void show(String namespace, ChangePlan.Step step, PrintWriter out) {

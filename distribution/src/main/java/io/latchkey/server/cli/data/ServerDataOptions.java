@@ -39,21 +39,21 @@ final class ServerDataOptions {
     @Option(
             names = "--data-dir",
             paramLabel = "DIR",
-            description = "The server's data directory (data.dir). Default: as in the file of --config.")
+            description = "The server's data directory (data.dir). Default: the value in the --config file.")
     private @Nullable Path dataDir;
 
     @Option(
             names = "--data-log-dir",
             paramLabel = "DIR",
-            description = "Where its journal is, if elsewhere (data.logDir).")
+            description = "The server's journal directory (data.logDir), if it is separate.")
     private @Nullable Path logDir;
 
     @Option(
             names = {"-c", "--config"},
             paramLabel = "FILE",
             description =
-                    "What the server is started with, our YAML or a zoo.cfg. Default: what the service of this machine"
-                            + " is started with, if there is one; else the data directory is 'data', as of a server.")
+                    "The server's configuration file (Latchkey YAML or zoo.cfg). Default: the configuration of the local"
+                            + " service, if installed; otherwise the data directory is ./data.")
     private @Nullable Path config;
 
     ServerDataOptions() {
@@ -152,7 +152,7 @@ final class ServerDataOptions {
                     : List.of();
             String variables = value(answer, "Environment");
             if (variables.contains("[unprintable]")) {
-                throw new IOException("systemctl does not show the whole environment of " + NAME);
+                throw new IOException("systemctl cannot print the whole environment of " + NAME);
             }
             Map<String, String> environment = new HashMap<>();
             ASSIGNMENT.matcher(variables).results().forEach(found -> environment.put(found.group(2), found.group(3)));
@@ -166,7 +166,7 @@ final class ServerDataOptions {
                     Path.of("/").resolve(value(answer, "WorkingDirectory").replaceFirst("^[-!]", ""));
             ServerArguments arguments = ServerArguments.plain(words.toArray(String[]::new));
             if (arguments == null) {
-                throw new IOException("the service of this machine does not simply run 'latchkey server' with options");
+                throw new IOException("the local service does not run 'latchkey server' directly");
             }
             Path file = arguments.file() == null ? null : startedIn.resolve(arguments.file());
             return new Start(file, startedIn, environment, arguments.settings());
@@ -192,7 +192,7 @@ final class ServerDataOptions {
                 if (variable.matches()) {
                     variables.put(variable.group(1), variable.group(3).strip());
                 } else if (line.strip().startsWith("LATCHKEY_DATA_")) {
-                    throw new IOException("nobody here can tell what systemd reads in " + file.group(1) + ": " + line);
+                    throw new IOException("cannot parse this line of " + file.group(1) + ": " + line);
                 }
             }
             return variables;
@@ -226,8 +226,8 @@ final class ServerDataOptions {
         }
         Path here = context.workingDirectory().resolve("data");
         if (config == null && ofService != null && !here.equals(place.dataDir()) && ImportTarget.isUsed(here, here)) {
-            throw unclear("the service of this machine has its data in " + place.dataDir()
-                    + ", and there is data of a server in " + here + " too");
+            throw unclear("the local service stores its data in " + place.dataDir() + ", but " + here
+                    + " also contains server data");
         }
         return place;
     }
@@ -245,7 +245,7 @@ final class ServerDataOptions {
     }
 
     private Place place(Start ofService) throws ConfigException {
-        return place(ofService, "start the service, as by: systemctl start latchkey");
+        return place(ofService, "start the service, for example with: systemctl start latchkey");
     }
 
     private Place placeHere(@Nullable Path file, ProcessContext context) throws ConfigException {
@@ -269,9 +269,8 @@ final class ServerDataOptions {
             return ofService;
         }
         if (ofService != null && !wanted.equals(ofService.dataDir()) && isAround(wanted, ofService.dataDir())) {
-            throw new CliFailure(
-                    "the service of this machine has its data in " + ofService.dataDir() + ", and would not look into "
-                            + typed + ". Leave out --data-dir, or give --data-dir " + ofService.dataDir());
+            throw new CliFailure("the local service stores its data in " + ofService.dataDir() + " and would not read "
+                    + typed + "; omit --data-dir, or pass --data-dir " + ofService.dataDir());
         }
         return new Place(typed, logDir == null ? typed : logDir, command(null, typed, logDir));
     }

@@ -36,8 +36,8 @@ public record ApolloArchive(
             if (parts.size() < 2 || parts.size() > 4 || parts.stream().anyMatch(part -> !part.matches("[\\w.-]+"))) {
                 throw new CliFailure(
                         ExitCode.USAGE,
-                        "--as '" + text + "' is no place in Apollo: write APPLICATION/ENVIRONMENT, as shop/PRO; CLUSTER"
-                                + " and NAMESPACE can follow, as shop/PRO/default/db");
+                        "invalid --as '" + text
+                                + "'; expected APPLICATION/ENVIRONMENT[/CLUSTER[/NAMESPACE]], such as shop/PRO or shop/PRO/default/db");
             }
             return new Place(
                     parts.get(0),

@@ -38,34 +38,34 @@ public record ApolloChoice(@Nullable KeyName to, String below, String environmen
         if (chosen.isEmpty()) {
             throw new CliFailure(
                     ExitCode.NOT_FOUND,
-                    "nothing of that is in the export; there is " + some(all, ApolloNamespace::path));
+                    "nothing in the export matches; it contains " + some(all, ApolloNamespace::path));
         }
         List<String> applications = distinct(chosen, ApolloNamespace::application);
         if (to != null && applications.size() > 1) {
             String name = to.namespace();
             if (!applications.contains(name)) {
-                throw usage("the export has several applications, and none is called " + name
-                        + ": say which by --below, as --below " + applications.get(0)
-                        + ", or take all by 'latchkey import --all FILE'; there is "
+                throw usage("the export contains several applications, and none is named " + name
+                        + "; select one, for example with --below " + applications.get(0)
+                        + ", or import all with 'latchkey import --all FILE'. Applications: "
                         + some(chosen, ApolloNamespace::application));
             }
             chosen = chosen.stream()
                     .filter(each -> each.application().equals(name))
                     .toList();
         } else if (to == null && applications.contains("")) {
-            throw usage("the file does not tell its application: latchkey import APPLICATION FILE");
+            throw usage("the file does not name its application; run: latchkey import APPLICATION FILE");
         }
         List<String> environments = distinct(chosen, ApolloNamespace::environment);
         if (environments.size() > 1) {
-            throw usage("the export has several environments: say which by --env, as --env " + environments.get(0)
-                    + "; there is " + String.join(", ", environments));
+            throw usage("the export contains several environments; select one, for example with --env "
+                    + environments.get(0) + ". Environments: " + String.join(", ", environments));
         }
         return chosen.stream().filter(each -> isServed(each, say)).toList();
     }
 
     private static boolean isServed(ApolloNamespace each, Consumer<String> say) {
         if (each.isShared() && !each.isInDefaultCluster()) {
-            say.accept("left out: " + each.path() + ", since what is for all applications has no clusters here");
+            say.accept("skipped " + each.path() + ": public namespaces are supported only in the default cluster");
             return false;
         }
         return true;
@@ -80,8 +80,8 @@ public record ApolloChoice(@Nullable KeyName to, String below, String environmen
             if (other != null) {
                 throw new CliFailure(
                         ExitCode.CONFLICT,
-                        other.path() + " and " + each.path() + " would both be the namespace " + place
-                                + "; nothing was changed: import one of them by itself, with --below");
+                        other.path() + " and " + each.path() + " both map to the namespace " + place
+                                + "; nothing was changed. Import them separately with --below");
             }
         }
         return byPlace.entrySet().stream()
@@ -96,9 +96,8 @@ public record ApolloChoice(@Nullable KeyName to, String below, String environmen
         boolean isNamed = each.path().equals(below) || to.namespace().endsWith("+" + each.name());
         String place = isNamed ? to.namespace() : each.place(to.namespace());
         if (!to.key().isEmpty()) {
-            throw usage(
-                    "a namespace of Apollo is a namespace here too, so that one does not get into the other: latchkey"
-                            + " import " + to.namespace() + "+" + each.name() + " FILE ...; nothing was changed");
+            throw usage("an Apollo namespace cannot be imported under a key prefix; nothing was changed. Run: latchkey"
+                    + " import " + to.namespace() + "+" + each.name() + " FILE ...");
         }
         return place;
     }

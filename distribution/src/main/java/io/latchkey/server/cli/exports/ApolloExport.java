@@ -108,10 +108,10 @@ public final class ApolloExport {
                     .toString()
                     .replaceFirst("^\uFEFF", "");
         } catch (CharacterCodingException e) {
-            throw unreadable(path, FileTrouble.why(e) + ", so save it as that");
+            throw unreadable(path, FileTrouble.why(e) + "; save it as UTF-8");
         }
         if (!ApolloItems.isDocument(name) && DAMAGED.matcher(text).lookingAt()) {
-            throw unreadable(path, "it is a list of items, but no whole JSON: export it again");
+            throw unreadable(path, "the item list is not valid JSON; export it again");
         }
         if (ApolloItems.isDocument(name)) {
             return text.isEmpty() ? Map.of() : Map.of(ApolloItems.CONTENT, text);

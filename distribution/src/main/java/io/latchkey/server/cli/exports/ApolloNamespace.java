@@ -74,11 +74,11 @@ public record ApolloNamespace(
         ItemKeys keys = ItemKeys.of(items);
         List<String> remarks = new ArrayList<>();
         if (!keys.inFile().isEmpty()) {
-            remarks.add(ItemKeys.FILE + " has " + keys.inFile().size()
-                    + " of the items, which can't be keys by themselves: " + Table.some(keys.inFile()));
+            remarks.add(keys.inFile().size() + " items are stored in " + ItemKeys.FILE
+                    + " because their names are not valid keys: " + Table.some(keys.inFile()));
         }
         if (!keys.leftOut().isEmpty()) {
-            remarks.add("left out, since they only say something within files: " + Table.some(keys.leftOut()));
+            remarks.add("skipped because they have an effect only inside files: " + Table.some(keys.leftOut()));
         }
         return new Incoming(to, keys.values(), items.size(), remarks, Map.of());
     }

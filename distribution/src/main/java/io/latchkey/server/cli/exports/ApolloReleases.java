@@ -37,8 +37,8 @@ public final class ApolloReleases {
         if (exported.application().isEmpty()) {
             throw new CliFailure(
                     ExitCode.USAGE,
-                    "the file does not tell its application, so nobody can be asked what is released: --released goes with"
-                            + " the zip that the portal exports");
+                    "the file does not name its application, so its releases cannot be queried; --released requires the"
+                            + " zip archive exported by Apollo's portal");
         }
         Map<String, String> released = ask(exported.application(), exported);
         if (!exported.owner().isEmpty() && !exported.isShared()) {
@@ -55,8 +55,8 @@ public final class ApolloReleases {
                         .equals(exported.items().getOrDefault(name, "\0")))
                 .count();
         if (different > 0) {
-            say.accept(exported.path() + ": left out what nobody has released in Apollo, " + different
-                    + (different == 1 ? " edit" : " edits") + "; the items are those that applications have");
+            say.accept(exported.path() + ": skipped " + different + " unreleased"
+                    + (different == 1 ? " edit" : " edits") + "; importing the released items");
         }
         return exported.with(released);
     }
@@ -75,8 +75,8 @@ public final class ApolloReleases {
                         uri,
                         "HTTP " + answer.statusCode()
                                 + (answer.statusCode() == 401
-                                        ? ": switch off the access key of " + application
-                                                + " in Apollo's portal while you import"
+                                        ? "; disable the access key of " + application
+                                                + " in Apollo's portal during the import"
                                         : ""));
             }
             return new TreeMap<>(ApiClient.JSON.readValue(answer.body(), new TypeReference<Map<String, String>>() {}));
@@ -89,7 +89,6 @@ public final class ApolloReleases {
         return new CliFailure(
                 ExitCode.UNAVAILABLE,
                 "cannot read " + uri + ": " + why
-                        + "; nothing was changed. --released takes the address of Apollo's config"
-                        + " service, as in apollo.meta");
+                        + "; nothing was changed. --released must be the URL of Apollo's config service, as in apollo.meta");
     }
 }

@@ -83,7 +83,7 @@ public final class NacosExport {
         if (values.isEmpty()) {
             throw new CliFailure(
                     ExitCode.NOT_FOUND,
-                    "nothing lies below '" + below + "'; there is "
+                    "nothing found under '" + below + "'; the export contains "
                             + String.join(", ", files.keySet().stream().limit(5).toList()));
         }
         return new Incoming(to, values, values.size(), remarks(values.keySet()), formats);
@@ -94,7 +94,8 @@ public final class NacosExport {
         return keys.stream()
                 .filter(key -> key.substring(key.lastIndexOf('/') + 1).startsWith("cipher-"))
                 .findFirst()
-                .map(key -> List.of(key + " was encrypted in Nacos, and is plain text in the export and here"))
+                .map(key ->
+                        List.of(key + " was encrypted in Nacos, but is plaintext in the export and after the import"))
                 .orElse(List.of());
     }
 
@@ -139,7 +140,7 @@ public final class NacosExport {
         values.forEach((key, value) -> {
             String problem = problem(key, value);
             if (problem != null) {
-                say.accept("left out: " + key + ", since " + problem);
+                say.accept("skipped " + key + ": " + problem);
                 return;
             }
             String path = key.contains("/") ? key : DEFAULT_GROUP + key;
@@ -163,11 +164,11 @@ public final class NacosExport {
 
     private static @Nullable String problem(String key, byte[] value) {
         if (!key.matches("(" + NAME + "/)?" + NAME)) {
-            return "a data id and its group have letters, digits and _ - . : alone";
+            return "a Nacos data ID and group may contain only letters, digits and _ - . :";
         }
         String text = new String(value, StandardCharsets.UTF_8);
         return !Arrays.equals(value, text.getBytes(StandardCharsets.UTF_8))
-                ? "it is no text in UTF-8"
-                : text.isBlank() ? "Nacos has no empty values" : null;
+                ? "the value is not valid UTF-8"
+                : text.isBlank() ? "Nacos does not allow empty values" : null;
     }
 }

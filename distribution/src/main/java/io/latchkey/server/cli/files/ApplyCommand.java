@@ -23,16 +23,15 @@ import picocli.CommandLine.Option;
 @Command(
         name = "apply",
         description = {
-            "Make namespaces be as the folders of a directory, such as a checkout of Git; all changes of a namespace are"
-                    + " one release.",
-            "Each folder is a namespace, and each file in it a key. What is so already stays as it is, so this can run as"
-                    + " often as you like."
+            "Make namespaces match a directory, such as a Git checkout.",
+            "Each subdirectory is a namespace and each file in it is a key. The changes to a namespace are"
+                    + " published as one release if they fit. The command is idempotent."
         },
         footer = {
             "  latchkey apply -f config --dry-run",
             "  latchkey apply -f config -m \"$(git log -1 --format='%%h %%s')\"",
-            "  latchkey apply -f config --prune               deletes the keys that are no files",
-            "  latchkey apply -f config --prune --owns 'shop*'  also those of namespaces without a folder"
+            "  latchkey apply -f config --prune               also delete keys that have no file",
+            "  latchkey apply -f config --prune --owns 'shop*'  also prune namespaces that have no directory"
         })
 public final class ApplyCommand extends ApiCommand {
     @Mixin
@@ -42,25 +41,25 @@ public final class ApplyCommand extends ApiCommand {
             names = {"-f", "--from"},
             paramLabel = "DIR|FILE.zip",
             required = true,
-            description = "A folder with a folder for each namespace.")
+            description = "Directory or zip archive with one subdirectory per namespace.")
     private Path from = Path.of("");
 
-    @Option(names = "--prune", description = "Delete the keys of these namespaces that are no files.")
+    @Option(names = "--prune", description = "Delete keys that have no corresponding file.")
     private boolean prune;
 
     @Option(
             names = "--owns",
             paramLabel = "NAMESPACE[*]",
             description =
-                    "Namespaces that come from here alone, as 'shop*'; several with commas. With --prune, those whose"
-                            + " folder is gone lose their keys too: Git keeps no empty folders.",
+                    "Comma-separated namespaces managed only by this directory, such as 'shop*'. With --prune, their"
+                            + " keys are deleted even if the subdirectory is missing, because Git does not store empty directories.",
             split = ",")
     private List<String> owned = List.of();
 
     @Override
     protected Answer answer() throws InterruptedException {
         if (!owned.isEmpty() && !prune) {
-            throw misused("--owns goes with --prune");
+            throw misused("--owns requires --prune");
         }
         GivenFiles given = GivenFiles.read(from);
         SortedMap<String, SortedMap<String, byte[]>> folders = new TreeMap<>();
@@ -68,15 +67,16 @@ public final class ApplyCommand extends ApiCommand {
         given.files().forEach((path, value) -> {
             int slash = path.indexOf('/');
             if (slash < 0) {
-                say("left out: " + path + ", since it lies in no namespace");
+                say("skipped " + path + ": it is not in a namespace directory");
             } else {
                 folders.computeIfAbsent(path.substring(0, slash), name -> new TreeMap<>())
                         .put(path.substring(slash + 1), value);
             }
         });
         if (folders.isEmpty()) {
-            throw new CliFailure(from + " has no folder with files in it: the keys of orders lie in " + from
-                    + "/orders; nothing was changed");
+            throw new CliFailure(
+                    from + " has no namespace directories with files; for example, the keys of 'orders' belong in "
+                            + from + "/orders. Nothing was changed");
         }
         options.check().refuseStray(given.files());
         ApiClient client = client();
@@ -100,7 +100,7 @@ public final class ApplyCommand extends ApiCommand {
         for (JsonNode one : done) {
             String back = prune ? run.wayBack(one) : null;
             if (back != null) {
-                out.println("take it back by: " + back);
+                out.println("undo with: " + back);
             }
         }
         return new Answer(done, List.of());

@@ -50,7 +50,7 @@ final class ChangeHook {
         this.atMost = atMost;
         this.command = command;
         this.mark = mark;
-        this.folder = Objects.requireNonNull(mark.getParent(), "the mark lies in the folder");
+        this.folder = Objects.requireNonNull(mark.getParent(), "the marker file has a parent directory");
         this.say = say;
     }
 
@@ -86,10 +86,13 @@ final class ChangeHook {
     private void limit(Process process) {
         String limit = DurationText.of(atMost.toMillis());
         if (LONG.compareTo(atMost) < 0) {
-            after(LONG, process, () -> say.accept("the command still runs; it is ended after " + limit));
+            after(
+                    LONG,
+                    process,
+                    () -> say.accept("the command is still running; it will be terminated after " + limit));
         }
         after(atMost, process, () -> {
-            say.accept("the command is ended, as it has run for " + limit + "; --exec-timeout gives it more time");
+            say.accept("terminating the command after " + limit + "; raise --exec-timeout to allow more time");
             List<ProcessHandle> all = Stream.concat(Stream.of(process.toHandle()), process.descendants())
                     .toList();
             all.forEach(ProcessHandle::destroy);
@@ -108,8 +111,7 @@ final class ChangeHook {
 
     private CompletableFuture<Integer> ended(String line, int seen, int exitCode) {
         if (exitCode != 0) {
-            say.accept("the command ended with " + exitCode
-                    + "; it runs again after the next change, or when this is started again");
+            say.accept("the command exited with " + exitCode + "; it will run again after the next change or restart");
         } else {
             note(false); // before the count goes down, since then the next run may begin
         }
@@ -125,7 +127,7 @@ final class ChangeHook {
                 BusyFiles.delete(mark);
             }
         } catch (IOException e) {
-            say.accept("cannot note whether the command has succeeded: " + FileTrouble.why(e));
+            say.accept("cannot record the result of the command: " + FileTrouble.why(e));
         }
     }
 

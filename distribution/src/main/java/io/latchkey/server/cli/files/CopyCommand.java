@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "copy",
-        description = "Give a namespace the values of another one, here or in another cluster, as one release.",
+        description = "Copy keys to another namespace or cluster.",
         footer = {
             "  latchkey copy orders-test orders --dry-run",
             "  latchkey copy orders-test orders --only pool.max --draft",
@@ -34,13 +34,13 @@ public final class CopyCommand extends KeyCommand {
     @Mixin
     private final PlanOptions options = new PlanOptions();
 
-    @Parameters(index = "0", paramLabel = "FROM", description = "NAMESPACE, or NAMESPACE/FOLDER/")
+    @Parameters(index = "0", paramLabel = "FROM", description = "Source: NAMESPACE or NAMESPACE/FOLDER/.")
     private String from = "";
 
-    @Parameters(index = "1", paramLabel = "TO", description = "NAMESPACE, or NAMESPACE/FOLDER/")
+    @Parameters(index = "1", paramLabel = "TO", description = "Destination: NAMESPACE or NAMESPACE/FOLDER/.")
     private String to = "";
 
-    @Option(names = "--at", paramLabel = "RELEASE|TIME", description = "The values that FROM had then.")
+    @Option(names = "--at", paramLabel = "RELEASE|TIME", description = "Copy the values as of this release or time.")
     private String at = "";
 
     @Option(
@@ -48,19 +48,19 @@ public final class CopyCommand extends KeyCommand {
             paramLabel = "KEY[,KEY...]",
             split = ",",
             hideParamSyntax = true,
-            description = "Copy these keys alone.")
+            description = "Copy only these keys.")
     private List<String> only = List.of();
 
-    @Option(names = "--prune", description = "Delete the keys of TO that FROM does not have.")
+    @Option(names = "--prune", description = "Delete keys in TO that do not exist in FROM.")
     private boolean prune;
 
-    @Option(names = "--draft", description = "Save drafts, which no application gets, in place of a release.")
+    @Option(names = "--draft", description = "Save the values as drafts instead of publishing them.")
     private boolean draft;
 
     @Override
     protected Answer answer() throws InterruptedException {
         if (prune && !only.isEmpty()) {
-            throw misused("--prune is for all keys, and --only for some");
+            throw misused("--prune and --only cannot be combined");
         }
         KeyName target = ImportCommand.folder(to);
         LiveValues values = LiveValues.read(client(), ImportCommand.folder(from), at);
@@ -76,7 +76,7 @@ public final class CopyCommand extends KeyCommand {
             return new Answer(
                     drafts,
                     target + ": " + drafts.size() + (drafts.size() == 1 ? " draft" : " drafts")
-                            + " saved; publish by: latchkey drafts publish " + KeyName.typed(target.namespace()));
+                            + " saved; publish with: latchkey drafts publish " + KeyName.typed(target.namespace()));
         }
         return new Answer(options.run().perform(client, List.of(plan), forPeople(), this::say), List.of());
     }
@@ -99,13 +99,15 @@ public final class CopyCommand extends KeyCommand {
                 names = "--to-api",
                 paramLabel = "URL[,URL...]",
                 hideParamSyntax = true,
-                description = "HTTP API of the second cluster. Default: the same as the first.")
+                description = "HTTP API of the destination cluster. Default: the source cluster.")
         private @Nullable String api;
 
         @Option(
                 names = "--to-token-file",
                 paramLabel = "FILE",
-                description = "File with a token for --to-api. Default: that of 'latchkey login --api' there.")
+                description =
+                        "File containing an access token for --to-api. Default: the token from 'latchkey login --api' for"
+                                + " that cluster.")
         private @Nullable Path tokenFile;
 
         ApiClient client(ApiOptions first) {

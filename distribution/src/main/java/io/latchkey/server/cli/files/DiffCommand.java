@@ -22,8 +22,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "diff",
         description = {
-            "Show what differs between two namespaces, of one cluster or two, or between a namespace and files.",
-            "What begins with . or / or ends with .zip is taken for files."
+            "Compare two namespaces, or a namespace and local files.",
+            "The namespaces can be in different clusters. An argument that starts with . or /, or ends with"
+                    + " .zip, is a local path."
         },
         footer = {
             "  latchkey diff orders-test orders",
@@ -31,7 +32,8 @@ import picocli.CommandLine.Parameters;
             "  latchkey diff orders ./config/orders",
             "  latchkey diff orders orders --to-api https://config.example:8080 --brief",
             "",
-            "Exit codes: 0 no difference, 1 there is one, or it failed, 2 wrong usage, 3 not found, 5 no node answers."
+            "Exit codes: 0 no differences, 1 differences or failure, 2 usage error, 3 not found, 5 no server"
+                    + " reachable."
         })
 public final class DiffCommand extends ClientCommand {
     @Mixin
@@ -40,16 +42,19 @@ public final class DiffCommand extends ClientCommand {
     @Mixin
     private final CopyCommand.OtherCluster other = new CopyCommand.OtherCluster();
 
-    @Parameters(index = "0", paramLabel = "OLD", description = "NAMESPACE, NAMESPACE/FOLDER/, DIR or FILE.zip")
+    @Parameters(index = "0", paramLabel = "OLD", description = "NAMESPACE, NAMESPACE/FOLDER/, DIR or FILE.zip.")
     private String old = "";
 
-    @Parameters(index = "1", paramLabel = "NEW", description = "The same.")
+    @Parameters(index = "1", paramLabel = "NEW", description = "Same forms as OLD.")
     private String now = "";
 
-    @Option(names = "--at", paramLabel = "RELEASE|TIME", description = "The values that OLD, a namespace, had then.")
+    @Option(
+            names = "--at",
+            paramLabel = "RELEASE|TIME",
+            description = "Use the values of the namespace OLD as of this release or time.")
     private String at = "";
 
-    @Option(names = "--brief", description = "Only name the keys.")
+    @Option(names = "--brief", description = "List only the names of the keys that differ.")
     private boolean brief;
 
     @Override
@@ -80,8 +85,7 @@ public final class DiffCommand extends ClientCommand {
         boolean path = place.startsWith(".") || place.startsWith("/") || new File(place).isAbsolute();
         if (path || place.endsWith(ExportCommand.ZIP)) {
             if (!at.isEmpty()) {
-                throw new CliFailure(
-                        ExitCode.USAGE, "--at is for a namespace: nobody knows what " + place + " was then");
+                throw new CliFailure(ExitCode.USAGE, "--at requires a namespace, but " + place + " is a local path");
             }
             return GivenFiles.read(Path.of(place)).values("files");
         }
@@ -103,7 +107,7 @@ public final class DiffCommand extends ClientCommand {
                         two)
                 .forEach(out()::println);
         if (one.lines().toList().equals(two.lines().toList())) { // then the line ends differ
-            out().println(Table.printable("~ " + key + " (line ends)"));
+            out().println(Table.printable("~ " + key + " (line endings)"));
         }
     }
 }

@@ -30,13 +30,13 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "export",
         description = {
-            "Write the keys of a namespace as files, byte for byte; or data as ZooKeeper reads it.",
-            "The key db/url becomes the file url in the folder db."
+            "Export keys to files, or all data for ZooKeeper.",
+            "Values are written byte for byte. The key db/url becomes the file url in the directory db."
         },
         footer = {
-            "  latchkey export orders                        into the folder orders",
+            "  latchkey export orders                        to the directory orders",
             "  latchkey export orders orders.zip",
-            "  latchkey export orders/db/ backup/db --at 12  as it was at release 12",
+            "  latchkey export orders/db/ backup/db --at 12  as of release 12",
             "  latchkey export orders nacos.zip --for nacos",
             "  latchkey export orders apollo.zip --for apollo --as orders/PRO",
             "  latchkey export zookeeper /var/lib/zookeeper"
@@ -51,32 +51,33 @@ public final class ExportCommand extends ClientCommand {
             index = "0",
             paramLabel = "NAMESPACE",
             arity = "0..1",
-            description = "What to write; with NAMESPACE/FOLDER/ only what lies there.")
+            description = "Namespace to export, or NAMESPACE/FOLDER/ for the keys under a prefix.")
     private @Nullable String namespace;
 
     @Parameters(
             index = "1",
             arity = "0..1",
             paramLabel = "DIR|FILE.zip",
-            description = "Where to. Default: a folder named like the namespace.")
+            description = "Destination. Default: a directory named after the namespace.")
     private @Nullable Path to;
 
-    @Option(names = "--at", paramLabel = "RELEASE|TIME", description = "As it was then, not now.")
+    @Option(names = "--at", paramLabel = "RELEASE|TIME", description = "Export the values as of this release or time.")
     private String at = "";
 
-    @Option(names = "--prune", description = "Delete the files in DIR that are no keys any more.")
+    @Option(names = "--prune", description = "Delete files in DIR that no longer have a key.")
     private boolean prune;
 
     @Option(
             names = "--for",
             paramLabel = "nacos|apollo",
-            description = "Write a zip that Nacos' console or Apollo's portal imports.")
+            description = "Write a zip archive for import into the Nacos console or the Apollo portal.")
     private @Nullable Reader reader;
 
     @Option(
             names = "--as",
             paramLabel = "APPLICATION/ENVIRONMENT",
-            description = "Where Apollo is to have it; /CLUSTER and /NAMESPACE can follow.")
+            description =
+                    "Target application and environment in Apollo, optionally followed by /CLUSTER and /NAMESPACE.")
     private String as = "";
 
     /** Who is to read an export. */
@@ -93,7 +94,7 @@ public final class ExportCommand extends ClientCommand {
     @Override
     protected int run() throws InterruptedException {
         if (namespace == null) {
-            throw misused("say what: a namespace, or 'zookeeper' for all data as ZooKeeper reads it");
+            throw misused("specify a namespace, or 'zookeeper' to export all data in ZooKeeper's format");
         }
         KeyName from = KeyName.parsePrefix(namespace);
         if (reader != null) {
@@ -107,7 +108,7 @@ public final class ExportCommand extends ClientCommand {
         try {
             if (target.toString().endsWith(ZIP)) {
                 KeyFiles.writeArchive(target, KeyFiles.MARK, files);
-                out().println(files.size() + " keys of " + from + " are in " + target);
+                out().println("exported " + files.size() + " keys of " + from + " to " + target);
             } else {
                 write(from, target, files);
             }
@@ -119,10 +120,10 @@ public final class ExportCommand extends ClientCommand {
 
     private int writeFor(Reader reader, KeyName from) throws InterruptedException {
         if (to == null || !to.toString().endsWith(ZIP) || !from.key().isEmpty()) {
-            throw misused("--for takes a whole namespace and a zip: latchkey export " + from.namespace()
+            throw misused("--for requires a whole namespace and a zip file: latchkey export " + from.namespace()
                     + " FILE.zip --for " + reader);
         } else if (reader == Reader.apollo && !at.isEmpty()) {
-            throw misused("--at goes with --for nacos alone");
+            throw misused("--at cannot be combined with --for apollo");
         }
         ExportForOthers export = new ExportForOthers(api.client(), from, this::say);
         SortedMap<String, byte[]> files =
@@ -137,8 +138,8 @@ public final class ExportCommand extends ClientCommand {
                 .count();
         out().println(to + " has " + written
                 + (reader == Reader.nacos
-                        ? " data ids of " + from + ": import it in the namespace of Nacos' console"
-                        : " namespaces for Apollo: import it in the portal, and release them there"));
+                        ? " data IDs of " + from + "; import it into a namespace in the Nacos console"
+                        : " Apollo namespaces; import it in the Apollo portal and release them there"));
         return ExitCode.OK;
     }
 
@@ -164,19 +165,19 @@ public final class ExportCommand extends ClientCommand {
         }
         List<String> odd = files.keySet().stream().filter(KeyFiles::hasLeftOut).toList();
         if (!odd.isEmpty()) {
-            say("'latchkey import' will leave out "
+            say("'latchkey import' will skip "
                     + String.join(", ", odd.stream().limit(5).toList()) + (odd.size() > 5 ? ", ..." : "")
-                    + ", as files of such names are no keys; export to a zip keeps them");
+                    + " because of their file names; export to a zip archive to preserve them");
         }
         int written = 0;
         for (var file : files.entrySet()) {
             written += folder.write(file.getKey(), file.getValue()) ? 1 : 0;
         }
-        out().println(files.size() + " keys of " + from + " are in " + target + ", " + written + " changed"
+        out().println("exported " + files.size() + " keys of " + from + " to " + target + ", " + written + " changed"
                 + (prune && stale > 0 ? ", " + stale + " deleted" : ""));
         if (!prune && stale > 0) {
-            say(stale + " other files are there, such as " + others.get(0)
-                    + "; --prune deletes them, and 'latchkey import' would make them keys");
+            say("the directory contains " + stale + " other files, such as " + others.get(0)
+                    + ", which 'latchkey import' would publish as keys; --prune deletes them");
         }
     }
 
@@ -228,8 +229,8 @@ public final class ExportCommand extends ClientCommand {
                 throw e.exitCode() == ExitCode.NOT_FOUND
                         ? new CliFailure(
                                 ExitCode.NOT_FOUND,
-                                "there is no '" + namespace + "', or the server does not serve Apollo's clients"
-                                        + " (http.clientsOf: [apollo])")
+                                "namespace '" + namespace
+                                        + "' not found, or Apollo support is disabled on the server (http.clientsOf: [apollo])")
                         : e;
             }
             return items;

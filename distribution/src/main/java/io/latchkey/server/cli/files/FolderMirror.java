@@ -76,11 +76,11 @@ final class FolderMirror implements SyncCommand.KeptFiles {
         try {
             json = ApiClient.JSON.readTree(text);
         } catch (JsonProcessingException e) {
-            throw new CliFailure(root.resolve(LIST) + " is damaged: delete it, and give --overwrite");
+            throw new CliFailure(root.resolve(LIST) + " is corrupt; delete it and run again with --overwrite");
         }
         if (!json.path("source").asText().equals(source)) {
-            throw new CliFailure(root + " is kept like " + json.path("source").asText() + ", not like " + source
-                    + ": give each a folder of its own");
+            throw new CliFailure(root + " is synchronized with "
+                    + json.path("source").asText() + ", not " + source + "; use a separate directory for each source");
         }
         json.path("files").forEach(path -> files.add(path.asText()));
         json.path("folders").forEach(path -> folders.add(path.asText()));
@@ -183,9 +183,8 @@ final class FolderMirror implements SyncCommand.KeptFiles {
         // who wants a file to have an owner or a mode of its own makes an empty one
         boolean replaceable = inTheWay == null && (overwrite || folder.holds(path, new byte[0]));
         if (there != null && !files.contains(there) && !replaceable) {
-            throw new CliFailure(
-                    "the file " + there + " is there already, and this command has not made it: move it away"
-                            + (inTheWay == null ? ", or give --overwrite" : "") + "; nothing was changed");
+            throw new CliFailure(there + " already exists and was not created by 'latchkey sync'; move it"
+                    + (inTheWay == null ? " or pass --overwrite" : "") + "; nothing was changed");
         } else if (inTheWay == null) {
             folder.requireAccess(path);
         }

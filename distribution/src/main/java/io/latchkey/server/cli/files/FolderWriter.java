@@ -42,7 +42,7 @@ final class FolderWriter {
     }
 
     private CliFailure outside(String path) {
-        return new CliFailure("'" + path + "' would lie outside of " + root);
+        return new CliFailure("'" + path + "' would be written outside " + root);
     }
 
     /**
@@ -61,12 +61,12 @@ final class FolderWriter {
             boolean twin = other != null && !other.equals(path) && !letterCaseCounts();
             if (twin || !Arrays.stream(path.split("/")).allMatch(Platform.of(root)::canName)) {
                 files.remove(path);
-                odd.add("'" + path + "'" + (twin ? " (here the same as '" + other + "')" : ""));
+                odd.add("'" + path + "'" + (twin ? " (conflicts with '" + other + "' on this file system)" : ""));
             }
         }
         return odd.isEmpty()
                 ? ""
-                : "left out, as no file in " + root + " can have that name: " + String.join(", ", odd)
+                : "skipped keys that are not valid file names in " + root + ": " + String.join(", ", odd)
                         + "; rename these keys";
     }
 
@@ -173,7 +173,7 @@ final class FolderWriter {
         FolderStage.write(fresh, value, file);
         if (Files.isDirectory(file)) {
             BusyFiles.delete(fresh);
-            throw new FileAlreadyExistsException(file.toString(), null, "it is a folder");
+            throw new FileAlreadyExistsException(file.toString(), null, "it is a directory");
         }
         BusyFiles.move(fresh, file);
         return true;

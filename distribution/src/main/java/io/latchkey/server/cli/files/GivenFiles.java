@@ -99,11 +99,11 @@ record GivenFiles(SortedMap<String, byte[]> files, Set<String> folders, List<Str
         void add(String path, byte[] value) {
             bytes += value.length;
             if (value.length > VALUE_BYTES_MAX) {
-                throw refused(path + " has more than " + VALUE_BYTES_MAX + " bytes, which no value can have");
+                throw refused(path + " exceeds the value size limit of " + VALUE_BYTES_MAX + " bytes");
             } else if (files.size() >= FILES_MAX || bytes > BYTES_MAX) {
-                throw refused("it has more than " + FILES_MAX + " files, or more than " + BYTES_MAX + " bytes");
+                throw refused("it exceeds the limit of " + FILES_MAX + " files or " + BYTES_MAX + " bytes");
             } else if (files.put(path, value) != null) {
-                throw refused(path + " is in it twice");
+                throw refused("it contains " + path + " twice");
             }
         }
 
@@ -131,7 +131,7 @@ record GivenFiles(SortedMap<String, byte[]> files, Set<String> folders, List<Str
         if (found.isEmpty()) {
             throw new CliFailure(
                     ExitCode.NOT_FOUND,
-                    "nothing lies below '" + folder + "'; there is "
+                    "nothing found under '" + folder + "'; the source contains "
                             + String.join(", ", files.keySet().stream().limit(5).toList()));
         }
         return new GivenFiles(found, Set.of(), leftOut, isOurs);
@@ -144,9 +144,9 @@ record GivenFiles(SortedMap<String, byte[]> files, Set<String> folders, List<Str
             String key = KeyFiles.key(path);
             String problem = new ConfigKey(namespace, key).problem();
             if (problem != null) {
-                throw new CliFailure("'" + path + "' can't be a key: " + problem + "; nothing was changed");
+                throw new CliFailure("'" + path + "' is not a valid key: " + problem + "; nothing was changed");
             } else if (values.put(key, value) != null) {
-                throw new CliFailure("two files are the key '" + key + "'; nothing was changed");
+                throw new CliFailure("two files map to the key '" + key + "'; nothing was changed");
             }
         });
         return values;
@@ -186,8 +186,10 @@ record GivenFiles(SortedMap<String, byte[]> files, Set<String> folders, List<Str
             } else if (KeyFiles.isLeftOut(String.valueOf(file.getFileName()))) {
                 found.leaveOut(path(file));
                 return true;
+            } else if (Files.isSymbolicLink(file) && !Files.exists(file)) {
+                throw found.refused(path(file) + " is a broken symbolic link to " + Files.readSymbolicLink(file));
             } else if (!file.toRealPath().startsWith(realRoot)) {
-                throw found.refused(path(file) + " is a link that leads out of the folder");
+                throw found.refused(path(file) + " is a symbolic link that points outside the directory");
             }
             return false;
         }
@@ -207,7 +209,8 @@ record GivenFiles(SortedMap<String, byte[]> files, Set<String> folders, List<Str
             if (isLeftOut(file)) {
                 return FileVisitResult.CONTINUE;
             } else if (!attributes.isRegularFile()) {
-                throw found.refused(path(file) + " is no file, or lies more than " + DEPTH_MAX + " folders deep");
+                throw found.refused(path(file) + " is not a regular file, or is nested more than " + DEPTH_MAX
+                        + " directories deep");
             }
             try (InputStream in = Files.newInputStream(file)) {
                 found.add(path(file), in.readNBytes(GivenFiles.VALUE_BYTES_MAX + 1));
@@ -246,14 +249,14 @@ record GivenFiles(SortedMap<String, byte[]> files, Set<String> folders, List<Str
                 }
                 return found.files(isOurs);
             } catch (IOException e) {
-                throw new CliFailure("cannot read " + file + " as a folder or a zip archive: " + FileTrouble.why(e));
+                throw new CliFailure("cannot read " + file + " as a directory or zip archive: " + FileTrouble.why(e));
             }
         }
 
         private static boolean isFile(String path, GivenFiles.Collector found) {
             List<String> names = Arrays.asList(path.split("/"));
             if (path.startsWith("/") || path.matches("[A-Za-z]:.*") || names.contains("..") || names.contains("")) {
-                throw found.refused("'" + path + "' leads out of it");
+                throw found.refused("the entry '" + path + "' points outside the archive");
             } else if (names.stream().anyMatch(KeyFiles::isLeftOut)) {
                 found.leaveOut(path);
                 return false;
@@ -268,7 +271,8 @@ record GivenFiles(SortedMap<String, byte[]> files, Set<String> folders, List<Str
             try (InputStream in = zip.getInputStream(entry)) {
                 found.add(path, in.readNBytes(GivenFiles.VALUE_BYTES_MAX + 1));
             } catch (ZipException e) {
-                throw found.refused(path + " can't be unpacked (" + e.getMessage() + "); is there a password on it?");
+                throw found.refused(
+                        "cannot extract " + path + " (" + e.getMessage() + "); the archive may be password-protected");
             }
         }
 
@@ -283,8 +287,8 @@ record GivenFiles(SortedMap<String, byte[]> files, Set<String> folders, List<Str
                 Charset names = CodePage.ofNames(file);
                 if (names == null) {
                     throw found.refused(
-                            "the names in it are not in UTF-8, and can be read in several ways: unpack it, and"
-                                    + " give the folder");
+                            "the entry names are not UTF-8 and their encoding is ambiguous; extract the archive and pass the"
+                                    + " directory");
                 }
                 return new ZipFile(file.toFile(), names);
             }

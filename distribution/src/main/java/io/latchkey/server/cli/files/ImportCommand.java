@@ -35,15 +35,15 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "import",
         description = {
-            "Make files the keys of a namespace, or take over what ZooKeeper has.",
-            "Exports of Nacos and Apollo are known by themselves, and go where the clients of these look for them."
+            "Import files, Nacos or Apollo exports, or ZooKeeper data.",
+            "Nacos and Apollo exports are detected automatically and imported where their clients expect them."
         },
         footer = {
             "  latchkey import orders orders.zip",
             "  latchkey import orders config/ --on-conflict overwrite --dry-run",
             "  latchkey import orders nacos_config_export.zip",
             "  latchkey import --all apollo_config_export.zip --env PRO",
-            "  latchkey import orders apollo_config_export.zip        this application alone",
+            "  latchkey import orders apollo_config_export.zip        only this application",
             "  latchkey import zookeeper /var/lib/zookeeper"
         })
 public final class ImportCommand extends ApiCommand {
@@ -73,45 +73,52 @@ public final class ImportCommand extends ApiCommand {
             index = "0",
             arity = "0..1",
             paramLabel = "NAMESPACE",
-            description = "Where to; with NAMESPACE/FOLDER/ into that folder. Left out with --all.")
+            description = "Destination: NAMESPACE or NAMESPACE/FOLDER/. Omit it with --all.")
     private @Nullable String namespace;
 
-    @Parameters(index = "1", arity = "0..1", paramLabel = "DIR|FILE", description = "What to take.")
+    @Parameters(
+            index = "1",
+            arity = "0..1",
+            paramLabel = "DIR|FILE",
+            description = "Directory, zip archive or export file to import.")
     private @Nullable Path from;
 
-    @Option(
-            names = "--all",
-            description = "All applications that Apollo has exported, each into namespaces of its own.")
+    @Option(names = "--all", description = "Import every application of an Apollo export into its own namespaces.")
     private boolean all;
 
-    @Option(names = "--env", paramLabel = "ENVIRONMENT", description = "Which one, if Apollo has exported several.")
+    @Option(
+            names = "--env",
+            paramLabel = "ENVIRONMENT",
+            description = "Environment to import, if the Apollo export has several.")
     private String environment = "";
 
     @Option(
             names = "--released",
             paramLabel = "URL",
             description =
-                    "Apollo's config service, as in apollo.meta: take what it has released. An export also has the"
-                            + " edits that nobody has.")
+                    "URL of Apollo's config service (apollo.meta). Imports the released values instead of the export's,"
+                            + " which include unreleased edits.")
     private @Nullable URI released;
 
     @Option(
             names = "--on-conflict",
             paramLabel = "skip|overwrite|abort",
-            description = "If a key has another value: leave it, replace it, or change nothing at all. Default: abort.")
+            description =
+                    "Action if a key has a different value: skip the key, overwrite it, or abort without any change."
+                            + " Default: abort.")
     private OnConflict onConflict = OnConflict.abort;
 
     @Option(
             names = "--below",
             paramLabel = "FOLDER",
-            description = "Only what lies in this folder, without its name. Of Apollo: APPLICATION/ENVIRONMENT/CLUSTER/"
-                    + "NAMESPACE, or the first of these.")
+            description = "Import only keys under this prefix, and strip the prefix. For Apollo:"
+                    + " APPLICATION[/ENVIRONMENT[/CLUSTER[/NAMESPACE]]].")
     private String below = "";
 
     @Option(
             names = "--from",
             paramLabel = "files|nacos|apollo",
-            description = "Who has written the files, if they don't tell.")
+            description = "Source format, if it is not detected automatically.")
     private Origin origin = Origin.auto;
 
     @Override
@@ -121,8 +128,9 @@ public final class ImportCommand extends ApiCommand {
             namespace = null;
         }
         if (from == null || all != (namespace == null)) {
-            throw misused("say where to and from what: latchkey import NAMESPACE DIR; or latchkey import --all FILE;"
-                    + " or latchkey import zookeeper");
+            throw misused(
+                    "missing arguments; use 'latchkey import NAMESPACE DIR', 'latchkey import --all FILE' or 'latchkey"
+                            + " import zookeeper'");
         }
         GivenFiles given = GivenFiles.isOneFile(from) ? GivenFiles.readOne(from) : GivenFiles.read(from);
         tellLeftOut(given);
@@ -157,11 +165,11 @@ public final class ImportCommand extends ApiCommand {
         if (origin == Origin.apollo || (!asTheyAre && origin == Origin.auto && ApolloExport.isOne(files))) {
             return ofApollo(files, to);
         } else if (GivenFiles.isOneFile(from)) {
-            throw misused(from + " is no folder, no zip archive and no list of items from Apollo's portal. To make it a"
-                    + " key: latchkey put " + to + " -f " + from + "; if Apollo before version 2 has exported it, add"
-                    + " --from apollo");
+            throw misused(from
+                    + " is not a directory, a zip archive or an Apollo item list. To publish it as a key, run: latchkey"
+                    + " put " + to + " -f " + from + ". For an export from Apollo 1.x, add --from apollo");
         } else if (to == null || !environment.isEmpty()) {
-            throw misused("--all and --env are for what Apollo has exported, and " + from + " is nothing of that");
+            throw misused("--all and --env require an Apollo export, but " + from + " is not one");
         }
         SortedMap<String, byte[]> unpacked = NacosExport.withoutFolder(files);
         if (origin == Origin.nacos || (!asTheyAre && NacosExport.isOne(unpacked.keySet()))) {
@@ -177,10 +185,10 @@ public final class ImportCommand extends ApiCommand {
     private List<Incoming> ofApollo(SortedMap<String, byte[]> files, @Nullable KeyName to) throws InterruptedException {
         ApolloChoice choice = new ApolloChoice(to, below, environment);
         List<ApolloNamespace> chosen =
-                new ArrayList<>(choice.of(ApolloExport.read(files, path -> say("left out: " + path)), this::say));
+                new ArrayList<>(choice.of(ApolloExport.read(files, path -> say("skipped: " + path)), this::say));
         if (released == null) {
-            say("if somebody has edited items in Apollo and not released them, they are in the export too: --released"
-                    + " http://CONFIG-SERVICE:8080 takes what applications have");
+            say("an Apollo export includes unreleased edits; to import only released values, add --released"
+                    + " http://CONFIG-SERVICE:8080");
         } else {
             ApolloReleases releases = new ApolloReleases(released);
             for (int i = 0; i < chosen.size(); i++) {
@@ -198,8 +206,8 @@ public final class ImportCommand extends ApiCommand {
         if (!conflicts.isEmpty()) {
             throw new CliFailure(
                     ExitCode.CONFLICT,
-                    conflicts.size() + " keys have other values: " + Table.some(conflicts)
-                            + "; nothing was changed: give --on-conflict overwrite, or skip");
+                    conflicts.size() + " keys have different values: " + Table.some(conflicts)
+                            + "; nothing was changed. Use --on-conflict overwrite or --on-conflict skip");
         }
     }
 
@@ -214,7 +222,7 @@ public final class ImportCommand extends ApiCommand {
         int others = keys.size() - one.values().size();
         List<String> remarks = new ArrayList<>(one.remarks());
         if (others > 0) {
-            remarks.add(others + " of them were there before, and are not in the import");
+            remarks.add(others + " of them already existed and are not part of the import");
         }
         out().println(Table.printable(one.items() + (one.items() == 1 ? " item" : " items") + " read, " + one.to()
                 + (options.isDryRun() ? " would have " : " has ") + keys.size() + (keys.size() == 1 ? " key" : " keys")
@@ -231,7 +239,7 @@ public final class ImportCommand extends ApiCommand {
 
     private void tellLeftOut(GivenFiles given) {
         if (!given.leftOut().isEmpty()) {
-            say("left out: " + Table.some(given.leftOut()));
+            say("skipped: " + Table.some(given.leftOut()));
         }
     }
 
@@ -245,8 +253,9 @@ public final class ImportCommand extends ApiCommand {
             formats.forEach((key, format) -> keys.withObjectProperty(key).put("format", format));
             client.sendJson("PUT", path, settings);
         } catch (CliFailure e) {
-            say("WARNING: the values are there, but not the types of " + formats.size() + " keys, as '"
-                    + formats.keySet().iterator().next() + "': " + e.getMessage() + "; set them by 'latchkey formats'");
+            say("WARNING: imported the values, but cannot set the formats of " + formats.size() + " keys, such as '"
+                    + formats.keySet().iterator().next() + "': " + e.getMessage()
+                    + "; set them with 'latchkey formats'");
         }
     }
 }

@@ -57,7 +57,8 @@ final class KeyFiles {
         SortedMap<String, String> paths = new TreeMap<>();
         for (String key : keys) {
             if (("/" + key).endsWith(OWN_VALUE)) {
-                throw new CliFailure("key '" + key + "' can't be a file: that name stands for the folder's own value");
+                throw new CliFailure("cannot write key '" + key
+                        + "' as a file: that name is reserved for the value of the parent key");
             }
             paths.put(key, folders.contains(key) ? within(key) : key);
         }

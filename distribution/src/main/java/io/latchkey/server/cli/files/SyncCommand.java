@@ -44,17 +44,17 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "sync",
         description = {
-            "Keep files like the keys of a namespace, for programs that read files, for as long as this runs.",
-            "A release changes all its files, or none. Then the command runs; releases that come"
-                    + " while it runs are followed by one more run. Only files that this has made are ever deleted. While"
-                    + " no server answers, the files stay as they are."
+            "Keep local files synchronized with a namespace.",
+            "All files of a release are updated together, and then the --exec command runs. Releases that arrive"
+                    + " while it runs trigger one more run. Only files created by this command are deleted. Files stay"
+                    + " unchanged while no server is reachable."
         },
         footer = {
             "  latchkey sync nginx /etc/nginx/conf.d --exec 'nginx -t && nginx -s reload'",
-            "  latchkey sync orders conf --exec 'kill -HUP $(cat /run/orders.pid)'   a signal to a process",
+            "  latchkey sync orders conf --exec 'kill -HUP $(cat /run/orders.pid)'   signal a process",
             "  latchkey sync orders conf --exec 'systemctl reload orders'",
             "  latchkey sync orders/app.yaml /etc/orders/app.yaml                    one key in one file",
-            "  latchkey sync orders/tls/ /etc/tls --once       before a program starts, such as in an init container"
+            "  latchkey sync orders/tls/ /etc/tls --once       for example in an init container"
         })
 public final class SyncCommand extends ClientCommand {
     private static final Duration FOR_EVER = Duration.ofDays(36_500);
@@ -68,16 +68,19 @@ public final class SyncCommand extends ClientCommand {
     @Mixin
     private final ApiOptions api = new ApiOptions();
 
-    @Parameters(index = "0", paramLabel = "NAMESPACE", description = "What to follow; or NAMESPACE/FOLDER/, or a key.")
+    @Parameters(
+            index = "0",
+            paramLabel = "NAMESPACE",
+            description = "Source: NAMESPACE, NAMESPACE/FOLDER/ or a single key.")
     private String namespace = "";
 
     @Parameters(
             index = "1",
             paramLabel = "DIR",
-            description = "Where the files are kept, made if it is missing; for a key the file.")
+            description = "Destination directory, created if missing; for a single key, the file.")
     private Path dir = Path.of("");
 
-    @Option(names = "--exec", paramLabel = "CMD", description = "What the shell runs after changes.")
+    @Option(names = "--exec", paramLabel = "CMD", description = "Shell command to run after each change.")
     private @Nullable String exec;
 
     @Option(
@@ -85,13 +88,13 @@ public final class SyncCommand extends ClientCommand {
             paramLabel = "TIME",
             converter = DurationText.class,
             defaultValue = "5m",
-            description = "When to end a run of --exec that does not end by itself (default: ${DEFAULT-VALUE}).")
+            description = "Maximum run time of the --exec command. Default: ${DEFAULT-VALUE}.")
     private Duration execTimeout = Duration.ZERO;
 
-    @Option(names = "--once", description = "End when the files are there, with the exit code of --exec.")
+    @Option(names = "--once", description = "Synchronize once and exit with the exit code of --exec.")
     private boolean once;
 
-    @Option(names = "--overwrite", description = "Replace files of the same names that others have made.")
+    @Option(names = "--overwrite", description = "Overwrite existing files that this command did not create.")
     private boolean overwrite;
 
     private final SortedMap<String, LiveValues.Value> values = new TreeMap<>();
@@ -141,11 +144,11 @@ public final class SyncCommand extends ClientCommand {
                 if (once
                         && all.byKey().isEmpty()
                         && !KeyName.parsePrefix(namespace).key().isEmpty()) {
-                    throw new CliFailure(
-                            ExitCode.NOT_FOUND, "there is nothing at " + namespace + "; the files stay as they are");
+                    throw new CliFailure(ExitCode.NOT_FOUND, namespace + " not found; the files are unchanged");
                 }
                 if (all.isAbsent() && !mirror.isEmpty()) {
-                    say("there is no namespace '" + from.namespace() + "' any more; the files stay until it is back");
+                    say("namespace '" + from.namespace()
+                            + "' was deleted; the files stay unchanged until it is restored");
                 } else {
                     update(mirror, hook);
                 }
@@ -191,8 +194,8 @@ public final class SyncCommand extends ClientCommand {
     private void tellOnce() {
         if (!told) {
             told = true;
-            String now = values.isEmpty() ? "there is nothing at " + namespace + " yet" : dir + " is like " + namespace;
-            say(now + "; waiting for changes, until Ctrl-C");
+            String now = values.isEmpty() ? namespace + " has no keys yet" : dir + " is in sync with " + namespace;
+            say(now + "; watching for changes, press Ctrl-C to stop");
         }
     }
 
@@ -230,7 +233,7 @@ public final class SyncCommand extends ClientCommand {
     /** Tells the same only once. */
     private String tell(String before, String now) {
         if (!now.equals(before)) {
-            say(now + "; the files stay as they are, and this tries again");
+            say(now + "; the files are unchanged, retrying");
         }
         return now;
     }
@@ -241,7 +244,7 @@ public final class SyncCommand extends ClientCommand {
             if (single != null || KeyFiles.canBeKept(key)) {
                 bytes.put(key, value.bytes());
             } else if (leftOut.add(key)) {
-                say("left out: key '" + key + "', since that name stands for something else among these files");
+                say("skipped key '" + key + "': its file name is reserved");
             }
         });
         List<String> changed = mirror.update(bytes);
@@ -261,7 +264,7 @@ public final class SyncCommand extends ClientCommand {
         stream.inPauses(LOOK, () -> updateOnEvent(mirror, hook)); // somebody may have deleted a file
         stream.follow(event -> {
             if (event.type().equals("resync")) {
-                say(ChangeStream.reason(event) + ": reading all keys again");
+                say(ChangeStream.reason(event) + ": reloading all keys");
                 return false;
             }
             JsonNode content = ChangeStream.content(event);
@@ -382,8 +385,8 @@ public final class SyncCommand extends ClientCommand {
                     folder.resolve(NAME), StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
             try {
                 if (tryLock(file, folder, say) == null) {
-                    throw new CliFailure(folder + " is kept by another 'latchkey sync', " + read(file, folder)
-                            + ": end that one, or give each a folder of its own");
+                    throw new CliFailure(folder + " is in use by another 'latchkey sync' (" + read(file, folder)
+                            + "); stop it or use a separate directory");
                 }
                 file.truncate(0);
                 file.write(StandardCharsets.UTF_8.encode(
@@ -402,8 +405,8 @@ public final class SyncCommand extends ClientCommand {
             } catch (OverlappingFileLockException e) {
                 return null; // within this process
             } catch (IOException e) {
-                say.accept("the file system of " + folder + " has no locks (" + e.getMessage()
-                        + "): see to it that no other 'latchkey sync' uses this folder");
+                say.accept("the file system of " + folder + " does not support locking (" + e.getMessage()
+                        + "); make sure that no other 'latchkey sync' uses this directory");
                 return file;
             }
         }
@@ -415,7 +418,7 @@ public final class SyncCommand extends ClientCommand {
             // it was written when the folder was taken
             Instant since =
                     Files.getLastModifiedTime(folder.resolve(NAME)).toInstant().truncatedTo(ChronoUnit.SECONDS);
-            return said.isEmpty() ? "which has just begun" : said + " since " + since;
+            return said.isEmpty() ? "just started" : said + " since " + since;
         }
 
         @Override

@@ -32,23 +32,23 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "elect",
         description = {
-            "Run a command while leading: as a candidate in an election, or show who leads.",
+            "Run a command as the elected leader, or observe an election.",
             "",
-            "The candidate that has waited longest leads. Leadership ends with the command.",
+            "Candidates are elected in FIFO order. Leadership ends when the command exits.",
             "",
-            "The command finds the election's name in $$LATCHKEY_ELECTION and the epoch, a number"
-                    + " that grows with every leader, in $$LATCHKEY_EPOCH and $$LATCHKEY_FENCING_TOKEN.",
+            "COMMAND receives the election name in $$LATCHKEY_ELECTION, and the epoch, which increases with each"
+                    + " leader, in $$LATCHKEY_EPOCH and $$LATCHKEY_FENCING_TOKEN.",
             ""
         },
         footer = {
             "  latchkey elect scheduler -- ./scheduler.sh",
-            "  latchkey elect scheduler --rejoin -- ./run.sh   a candidate again after a loss",
+            "  latchkey elect scheduler --rejoin -- ./run.sh   rejoin after losing leadership",
             "  latchkey elect scheduler -- sh -c 'exec ./write --epoch $LATCHKEY_EPOCH'",
-            "  latchkey elect scheduler --observe              who leads, and each change",
-            "  latchkey elect scheduler --observe -o json      one JSON object a line",
+            "  latchkey elect scheduler --observe              print the leader and each change",
+            "  latchkey elect scheduler --observe -o json      one JSON object per line",
             "",
-            "Exit codes: that of the command, or 1 it cannot be run, 2 wrong usage, 5 no node answers,"
-                    + " 7 the leadership was lost while the command ran (without --rejoin)."
+            "Exit codes: COMMAND's own, or 1 cannot run COMMAND, 2 usage error, 5 no server reachable, 7"
+                    + " leadership lost (without --rejoin)."
         })
 public final class ElectCommand extends PrintingCommand {
     private static final long PAUSE_MILLIS = 1_000;
@@ -56,39 +56,41 @@ public final class ElectCommand extends PrintingCommand {
     @Mixin
     private final GuardedRunOptions holding = new GuardedRunOptions();
 
-    @Parameters(index = "0", paramLabel = "NAME", description = "The election; all candidates use the same name.")
+    @Parameters(index = "0", paramLabel = "NAME", description = "Election name.")
     private String name = "";
 
     @Parameters(
             index = "1..*",
             arity = "0..*",
             paramLabel = "COMMAND",
-            description = "The command and its arguments, behind --.")
+            description = "The command and its arguments, after --.")
     private List<String> command = List.of();
 
     @Option(
             names = "--rejoin",
-            description = "Be a candidate again after a loss, and when no node answers, instead of ending.")
+            description = "Rejoin the election after losing leadership or the connection, instead of exiting.")
     private boolean rejoin;
 
     @Option(
             names = "--timeout",
             paramLabel = "TIME",
             converter = DurationText.class,
-            description = "Look for a node so long at the beginning, like 60s. Default: ${DEFAULT-VALUE}.",
-            defaultValue = "5s")
-    private Duration timeout = Duration.ofSeconds(5);
+            description =
+                    "Timeout for the initial connection, such as 60s. Default: half of --session, and at least 5s.")
+    private Duration timeout = Duration.ZERO;
 
-    @Option(names = "--observe", description = "Be no candidate: print who leads, then each change, until Ctrl-C.")
+    @Option(
+            names = "--observe",
+            description = "Print the leader and each change until interrupted, without joining the election.")
     private boolean observe;
 
     @Override
     protected int run() throws InterruptedException {
         if (observe && (rejoin || !command.isEmpty())) {
-            throw misused("--observe only shows who leads: leave out the command and --rejoin");
+            throw misused("--observe cannot be combined with a command or --rejoin");
         }
         if (!observe && command.isEmpty()) {
-            throw misused("give the command to run behind --, or --observe to see who leads");
+            throw misused("specify a command after --, or use --observe to show the leader");
         }
         GuardedRunOptions.checkName(name);
         try (LockClient client = holding.connect(timeout, this::say);
@@ -116,7 +118,7 @@ public final class ElectCommand extends PrintingCommand {
                 if (!rejoin || !(e.getCause() instanceof LatchkeyException failure)) {
                     throw GuardedRunOptions.unavailable(e.getCause() == null ? e : e.getCause());
                 }
-                say(failure.getMessage() + "; being a candidate again");
+                say(failure.getMessage() + "; rejoining the election");
                 TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
             }
         }
@@ -155,7 +157,7 @@ public final class ElectCommand extends PrintingCommand {
                 troubled = false;
             } catch (ExecutionException e) {
                 if (!troubled && !runs.ending()) {
-                    say("cannot tell who leads: " + (e.getCause() == null ? e : e.getCause()).getMessage());
+                    say("cannot determine the leader: " + (e.getCause() == null ? e : e.getCause()).getMessage());
                 }
                 troubled = true;
             }
@@ -188,7 +190,7 @@ public final class ElectCommand extends PrintingCommand {
             }
             out().println(line);
         } else if (leader == null) {
-            out().println(Table.time(Instant.now().toEpochMilli()) + "  nobody leads " + Table.printable(name));
+            out().println(Table.time(Instant.now().toEpochMilli()) + "  " + Table.printable(name) + " has no leader");
         } else {
             out().println(Table.printable(Table.time(Instant.now().toEpochMilli()) + "  " + leader.owner() + " leads "
                     + name + ", epoch " + leader.token().zxid() + ", candidate since "

@@ -111,24 +111,25 @@ public final class GuardedRun implements AutoCloseable {
         try {
             CompletableFuture.anyOf(child.process().onExit(), held.lost()).get();
         } catch (ExecutionException e) {
-            throw new IllegalStateException("neither an end nor a loss can fail", e);
+            throw new IllegalStateException("the exit and loss futures never fail", e);
         }
         if (!held.lost().isDone()) {
             return child.process().waitFor();
         }
         String lost = "LOST " + held.what() + " (" + held.lost().join() + "): ";
         if (options.onLost == GuardedRunOptions.OnLost.warn) {
-            say.accept(lost + "somebody else may have it now");
+            say.accept(lost + "another client may hold it now");
             return child.process().waitFor();
         }
-        say.accept(lost + "ending the command");
+        say.accept(lost + "terminating the command");
         stop(child);
         return ExitCode.LOST;
     }
 
     private void stop(ChildCommand child) throws InterruptedException {
         for (ProcessHandle survivor : child.stop()) {
-            say.accept("process " + survivor.pid() + " belongs to another user, can't be ended and GOES ON"
+            say.accept("cannot terminate process " + survivor.pid()
+                    + ", which belongs to another user and is STILL RUNNING"
                     + survivor.info().command().map(command -> ": " + command).orElse(""));
         }
     }
@@ -206,10 +207,10 @@ public final class GuardedRun implements AutoCloseable {
         private static String why(IOException failure) {
             String message = String.valueOf(failure.getMessage());
             if (message.matches("(?s).*error[=:] ?2\\b.*")) {
-                return "there is no such program; check its name, "
+                return "program not found; check its name, "
                         + (Platform.present().hasShell()
-                                ? "$PATH, and the first line if it is a script"
-                                : "with its ending if it is a script, like npm.cmd; what only the shell knows needs 'cmd /c'");
+                                ? "$PATH, and the #! line if it is a script"
+                                : "including the extension of a script, as in npm.cmd; shell built-ins require 'cmd /c'");
             }
             return message.matches("(?s).*error[=:] ?13\\b.*")
                     ? "permission denied; is it executable (chmod +x)?"
@@ -251,14 +252,14 @@ public final class GuardedRun implements AutoCloseable {
                                 .redirectError(Redirect.DISCARD)
                                 .start());
             } catch (IOException e) {
-                throw new CliFailure("the command needs a process that watches over it: " + e.getMessage());
+                throw new CliFailure("cannot start the watchdog process for the command: " + e.getMessage());
             }
         }
 
         private static List<String> inShell(String seconds) throws IOException {
             try (InputStream script = KeeperWatch.class.getResourceAsStream(SCRIPT)) {
                 if (script == null) {
-                    throw new IllegalStateException(SCRIPT + " is not in the program");
+                    throw new IllegalStateException("resource " + SCRIPT + " is missing from the jar");
                 }
                 String text = new String(script.readAllBytes(), StandardCharsets.UTF_8);
                 return List.of("sh", "-c", text, "latchkey-watch", seconds);
@@ -283,7 +284,7 @@ public final class GuardedRun implements AutoCloseable {
                         main,
                         seconds);
             } catch (URISyntaxException e) {
-                throw new IOException("no program at " + program, e);
+                throw new IOException("invalid jar location " + program, e);
             }
         }
 
@@ -360,7 +361,7 @@ public final class GuardedRun implements AutoCloseable {
                 CompletableFuture.allOf(ends).get(killAfter.toMillis(), TimeUnit.MILLISECONDS);
                 return List.of();
             } catch (ExecutionException e) {
-                throw new IllegalStateException("the end of a process can't fail", e);
+                throw new IllegalStateException("the exit future of a process never fails", e);
             } catch (TimeoutException e) {
                 return kill(all);
             }

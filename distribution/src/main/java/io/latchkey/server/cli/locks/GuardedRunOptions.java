@@ -11,35 +11,35 @@ import io.latchkey.server.cli.command.ExitCode;
 import io.latchkey.server.cli.command.OtherPort;
 import io.latchkey.server.cli.command.SignInOptions;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** The options of a command that holds something which may be lost: a lock, or a leadership. */
+/** Options shared by the commands that run a process under a lock or as an elected leader. */
 final class GuardedRunOptions {
-    private static final Duration CONNECT_MIN = Duration.ofSeconds(5);
-    /** How the client names a refusal of the server. */
+    private static final Duration CONNECT_DEFAULT = Duration.ofSeconds(5);
+    /** A JVM that has just started needs this long for a TLS handshake, even if the server responds immediately. */
+    private static final Duration CONNECT_MIN = Duration.ofSeconds(1);
+    /** The error code in the client's message when permission is denied. */
     private static final String NOT_ALLOWED = "NO_AUTH";
 
     private static final String READ_ONLY = "READ_ONLY";
 
-    /** After how long people want to know what a command waits for. */
+    /** The delay before the command reports that it is still connecting. */
     private static final int PATIENCE_MS = 2_500;
 
-    private static final String REFUSED = "the sign-in was refused";
-    private static final String NO_TLS = "no connection by TLS";
+    private static final String REFUSED = "authentication failed";
+    private static final String NO_TLS = "TLS handshake failed";
 
-    /** What to do when it is lost. */
+    /** The action when the lock or leadership is lost. */
     enum OnLost {
-        /** End the command. */
+        /** Terminate the command. */
         stop,
-        /** Say so and let it run. */
+        /** Print a warning and let the command continue. */
         warn
     }
 
@@ -47,13 +47,13 @@ final class GuardedRunOptions {
             names = "--server",
             paramLabel = "HOST:PORT[,...]",
             defaultValue = "localhost:2181",
-            description = "Client ports of the nodes. Default: $$LATCHKEY_SERVER, else those of the servers in"
-                    + " $$LATCHKEY_API, else localhost:2181.")
+            description = "Client ports of the servers. Default: $$LATCHKEY_SERVER, then the ports reported by"
+                    + " $$LATCHKEY_API, then localhost:2181.")
     private String servers = "localhost:2181";
 
     @Option(
             names = "--tls",
-            description = "Connect by TLS; give the port for TLS in --server. --ca and --cert include it. Default:"
+            description = "Connect over TLS; --server must be the TLS port. Implied by --ca and --cert. Default:"
                     + " $$LATCHKEY_TLS.")
     private boolean tls;
 
@@ -65,14 +65,15 @@ final class GuardedRunOptions {
             paramLabel = "TIME",
             converter = DurationText.class,
             defaultValue = "10s",
-            description = "After how long without a sign of life others take over. Default: ${DEFAULT-VALUE}.")
+            description =
+                    "Session timeout. The lock is released after this long without a heartbeat. Default: ${DEFAULT-VALUE}.")
     private Duration session = Duration.ofSeconds(10);
 
     @Option(
             names = "--on-lost",
-            paramLabel = "WHAT",
+            paramLabel = "ACTION",
             defaultValue = "stop",
-            description = "When it is lost: stop the command, or only warn. Default: ${DEFAULT-VALUE}.")
+            description = "Action if the lock or leadership is lost: stop or warn. Default: ${DEFAULT-VALUE}.")
     OnLost onLost = OnLost.stop;
 
     @Option(
@@ -80,18 +81,18 @@ final class GuardedRunOptions {
             paramLabel = "TIME",
             converter = DurationText.class,
             defaultValue = "5s",
-            description = "How long a command may take to end before it is killed. Default: ${DEFAULT-VALUE}.")
+            description = "Grace period before COMMAND is killed. Default: ${DEFAULT-VALUE}.")
     Duration killAfter = Duration.ofSeconds(5);
 
     /**
-     * Checks the name of a lock or an election, before a server is asked.
+     * Validates a lock or election name without contacting a server.
      *
-     * @throws CliFailure if this can't be such a name
+     * @throws CliFailure if the name is invalid
      */
     static void checkName(String name) {
         String problem = ZPath.problem("/locks/" + name);
         if (problem != null) {
-            throw new CliFailure(ExitCode.USAGE, "'" + name + "' can't name a lock or an election: " + problem);
+            throw new CliFailure(ExitCode.USAGE, "invalid lock or election name '" + name + "': " + problem);
         }
     }
 
@@ -102,11 +103,9 @@ final class GuardedRunOptions {
      * @throws CliFailure if a file is wrong
      */
     private ClientOptions client(Duration atMost) throws InterruptedException {
-        // somebody who allows long silences has a busy machine, which may also take long to connect
-        Duration half = session.dividedBy(2);
-        Duration connect = Stream.of(half, CONNECT_MIN, atMost)
-                .max(Comparator.naturalOrder())
-                .orElseThrow();
+        // a long session timeout suggests a busy host, which may also be slow to connect
+        Duration connect =
+                atMost.isZero() ? longer(session.dividedBy(2), CONNECT_DEFAULT) : longer(atMost, CONNECT_MIN);
         OtherPort.Clients ports = OtherPort.clients(servers, tls, signIn, connect);
         servers = ports.servers();
         tls = ports.tls();
@@ -119,7 +118,11 @@ final class GuardedRunOptions {
         return options.build();
     }
 
-    /** For a client that can't connect, or has lost its connection; says what to do. */
+    private static Duration longer(Duration one, Duration other) {
+        return one.compareTo(other) > 0 ? one : other;
+    }
+
+    /** Describes a failed or lost connection, with advice. */
     static CliFailure unavailable(Throwable cause) {
         String why = String.valueOf(cause.getMessage());
         if (why.contains(NOT_ALLOWED)) {
@@ -127,8 +130,8 @@ final class GuardedRunOptions {
         }
         if (why.contains(REFUSED)) {
             return new CliFailure(why.substring(0, why.indexOf(REFUSED)) + REFUSED
-                    + ": the token is unknown, revoked or expired, or name or password are wrong; sign in by"
-                    + " --token-file FILE, --user NAME or latchkey login");
+                    + ": the access token is unknown, revoked or expired, or the user name or password is incorrect;"
+                    + " use --token-file FILE, --user NAME or 'latchkey login'");
         }
         if (why.contains(ApiClient.REFUSED)) {
             return new CliFailure(ExitCode.UNAVAILABLE, why + ApiClient.refusedBy("client.tlsAuthority"));
@@ -136,49 +139,59 @@ final class GuardedRunOptions {
         String advice = why.contains(NO_TLS)
                 ? ApiClient.whatHelps(why)
                 : why.contains("unknown host")
-                        ? "; check the name given by --server"
-                        : "; give the address of a server with --server, or start one to try it: bin/latchkey dev";
+                        ? "; check the host name in --server"
+                        : "; set the address with --server, or start a local server with bin/latchkey dev";
         return new CliFailure(ExitCode.UNAVAILABLE, why + advice);
     }
 
-    /** For a lock that could not be had, although there are servers. */
+    /** Describes a lock request that a reachable server rejected. */
     static CliFailure notGranted(Throwable cause) {
         String why = String.valueOf(cause.getMessage());
         String advice = why.contains(NOT_ALLOWED)
                 ? refusal()
                 : why.contains(READ_ONLY)
-                        ? ": its disk is nearly full, so it takes no writes; free space there, or name another by --server"
+                        ? ": the server is read-only because its disk is nearly full; free disk space, or choose another --server"
                         : "";
         return new CliFailure(ExitCode.NOT_GRANTED, why + advice);
     }
 
     private static String refusal() {
-        return ": your roles do not allow it, or you have not signed in (--token-file, --user or latchkey login);"
-                + " latchkey access explain WHO lock NAME tells why";
+        return ": your roles do not permit this, or you are not authenticated (--token-file, --user or latchkey login);"
+                + " see 'latchkey access explain USER lock NAME'";
     }
 
-    /** The servers give the lock away when the session is over, of which a part may have passed already. */
+    /** Leaves a margin, because part of the session timeout may have elapsed when this process dies. */
     Duration killAfterDeath() {
         Duration part = session.dividedBy(3);
         return killAfter.compareTo(part) < 0 ? killAfter : part;
     }
 
     /**
-     * Connects. If that takes longer than usual, people are told.
+     * Connects, and reports a slow connection or a session timeout that the server has clamped.
      *
-     * @param atMost how long to look for a server, if that is longer than usual
+     * @param atMost the connect timeout, or zero for the default
      * @throws LatchkeyException if none opens a session in time
      */
     LockClient connect(Duration atMost, Consumer<String> say) throws InterruptedException {
-        ClientOptions options = client(atMost);
+        LockClient client = open(client(atMost), say);
+        Duration granted = client.sessionTimeout().orElse(session);
+        if (granted.toMillis() != session.toMillis()) {
+            say.accept("--session " + DurationText.of(session.toMillis())
+                    + " is outside the range that the server allows; using " + DurationText.of(granted.toMillis()));
+            session = granted;
+        }
+        return client;
+    }
+
+    private LockClient open(ClientOptions options, Consumer<String> say) throws InterruptedException {
         CompletableFuture<LockClient> client = LockClient.connectAsync(options).toCompletableFuture();
         try {
             try {
                 return client.get(
                         Math.min(options.connectTimeout().toMillis() / 2, PATIENCE_MS), TimeUnit.MILLISECONDS);
             } catch (TimeoutException e) {
-                say.accept("no server of " + servers + " has answered yet; looking for one until "
-                        + DurationText.of(options.connectTimeout().toMillis()) + " are over");
+                say.accept("no response from " + servers + " yet; retrying for up to "
+                        + DurationText.of(options.connectTimeout().toMillis()));
                 return client.get();
             }
         } catch (ExecutionException e) {

@@ -30,49 +30,48 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "lock",
         description = {
-            "Run a command while holding a lock, and give the lock back when it ends.",
+            "Run a command under a distributed lock.",
             "",
-            "The command finds the fencing token, a number that grows with every grant, in"
-                    + " $$LATCHKEY_FENCING_TOKEN and the lock's name in $$LATCHKEY_LOCK (with --and the"
-                    + " names, one a line). When the lock is lost the command is ended, with all that it"
-                    + " has started.",
+            "Acquires the lock, runs COMMAND, and releases the lock when COMMAND exits. COMMAND receives the"
+                    + " fencing token in $$LATCHKEY_FENCING_TOKEN and the lock name in $$LATCHKEY_LOCK (with --and, one"
+                    + " name per line). If the lock is lost, COMMAND and its children are terminated.",
             ""
         },
         footer = {
             "  latchkey lock nightly-report -- ./report.sh --all",
-            "  latchkey lock nightly-report --try -- ./report.sh   only if nobody holds it",
+            "  latchkey lock nightly-report --try -- ./report.sh   only if the lock is free",
             "  latchkey lock deploy --timeout 30s -- sh -c 'echo $LATCHKEY_FENCING_TOKEN'",
-            "  latchkey lock catalog --shared -- ./export.sh       beside others that share",
-            "  latchkey lock stock --and invoice -- ./book.sh      both or none, no deadlocks",
+            "  latchkey lock catalog --shared -- ./export.sh       with a shared (read) lock",
+            "  latchkey lock stock --and invoice -- ./book.sh      acquire both atomically",
             "  latchkey lock deploy --server db1:2182 --ca ca.crt --token-file token -- ./deploy.sh",
             "",
-            "Exit codes: that of the command, or 1 it cannot be run, 2 wrong usage, 5 no node answers,"
-                    + " 6 the lock was not granted, 7 the lock was lost while the command ran."
+            "Exit codes: COMMAND's own, or 1 cannot run COMMAND, 2 usage error, 5 no server reachable, 6 lock"
+                    + " not acquired, 7 lock lost."
         })
 public final class LockCommand extends ClientCommand {
     @Mixin
     private final GuardedRunOptions holding = new GuardedRunOptions();
 
-    @Parameters(index = "0", paramLabel = "NAME", description = "The lock; everybody who uses the name shares it.")
+    @Parameters(index = "0", paramLabel = "NAME", description = "Lock name.")
     private String name = "";
 
     @Parameters(
             index = "1..*",
             arity = "1..*",
             paramLabel = "COMMAND",
-            description = "The command and its arguments, behind --.")
+            description = "The command and its arguments, after --.")
     private List<String> command = List.of();
 
     @Option(
             names = "--and",
             paramLabel = "NAME",
-            description = "Another lock, to be held together with the first. May be repeated.")
+            description = "Additional lock, acquired atomically with NAME. Repeatable.")
     private List<String> others = List.of();
 
-    @Option(names = "--shared", description = "Hold it as a reader: together with others that share it.")
+    @Option(names = "--shared", description = "Acquire a shared (read) lock. Not valid with --and.")
     private boolean shared;
 
-    @Option(names = "--try", description = "Do not wait if somebody holds the lock.")
+    @Option(names = "--try", description = "Exit with code 6 instead of waiting if the lock is held.")
     private boolean onlyIfFree;
 
     @Option(
@@ -80,16 +79,16 @@ public final class LockCommand extends ClientCommand {
             paramLabel = "TIME",
             converter = DurationText.class,
             description =
-                    "Wait for a node and the lock so long at most, like 30s. Default: for the lock as long as it takes.")
+                    "Maximum time to connect and acquire, such as 30s. Connecting is allowed at least 1s. Default: wait for the lock indefinitely.")
     private @Nullable Duration timeout;
 
     @Override
     protected int run() throws InterruptedException {
         if (onlyIfFree && timeout != null) {
-            throw misused("give --try or --timeout, not both");
+            throw misused("--try and --timeout cannot be combined");
         }
         if (shared && !others.isEmpty()) {
-            throw misused("--shared is for one lock, not for several (--and)");
+            throw misused("--shared and --and cannot be combined");
         }
         names().forEach(GuardedRunOptions::checkName);
         long beginNanos = System.nanoTime();
@@ -122,7 +121,7 @@ public final class LockCommand extends ClientCommand {
             throw e;
         }
         if (granted.isEmpty()) {
-            say("somebody else holds " + what() + "; the command was not run");
+            say("another client holds " + what() + "; the command was not run");
             return ExitCode.NOT_GRANTED;
         }
         return runs.run(command, granted.get());

@@ -26,13 +26,13 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "locks",
-        description = "Show which locks are held and who waits for them; of one, its whole queue.",
+        description = "List locks with their holders and waiters, or show the queue of one lock.",
         footer = {
-            "  latchkey locks                       those that most wait for come first",
-            "  latchkey locks orders/42             who holds it and who waits, in order",
-            "  latchkey locks --election scheduler  the candidates of an election",
-            "  latchkey locks /app/curator/mutex    another client's, by its path",
-            "  latchkey locks --watch               again whenever something has changed",
+            "  latchkey locks                       list locks, most contended first",
+            "  latchkey locks orders/42             show the holder and waiters in queue order",
+            "  latchkey locks --election scheduler  list the candidates of an election",
+            "  latchkey locks /app/curator/mutex    show a Curator or kazoo lock by its znode path",
+            "  latchkey locks --watch               print the list after every change",
             "  latchkey locks --deadlocks           list certain and possible deadlocks",
             "  latchkey locks deploy --force-release --reason 'host lost its power'",
             "  latchkey locks -o json | jq -r '.locks[] | select(.waiting > 10) | .name'"
@@ -46,34 +46,31 @@ public final class LocksCommand extends ApiCommand {
      */
     private static final String NEWEST = "&consistency=linearizable";
 
-    @Parameters(
-            arity = "0..1",
-            paramLabel = "NAME",
-            description = "One lock; or the path of its znode, with a / before.")
+    @Parameters(arity = "0..1", paramLabel = "NAME", description = "Lock name, or a znode path starting with /.")
     private @Nullable String name;
 
-    @Option(names = "--election", description = "NAME is that of an election.")
+    @Option(names = "--election", description = "Treat NAME as the name of an election.")
     private boolean election;
 
     @Option(
             names = "--order",
             paramLabel = "WHAT",
             defaultValue = "waiting",
-            description = "What comes first: ${COMPLETION-CANDIDATES}. Default: ${DEFAULT-VALUE}.")
+            description = "Sort order: ${COMPLETION-CANDIDATES}. Default: ${DEFAULT-VALUE}.")
     private Order order = Order.waiting;
 
     @Option(
             names = "--limit",
             paramLabel = "N",
             defaultValue = "100",
-            description = "How many are shown: locks, or entries in the queue of one; 1 to 1000. Default:"
-                    + " ${DEFAULT-VALUE}.")
+            description =
+                    "Maximum number of locks or queue entries to show, from 1 to 1000. Default: ${DEFAULT-VALUE}.")
     private int limit = 100;
 
     @Option(names = "--deadlocks", description = "List certain and possible deadlocks.")
     private boolean deadlocks;
 
-    @Option(names = "--watch", description = "Print again whenever something has changed, until Ctrl-C.")
+    @Option(names = "--watch", description = "Print again after every change, until interrupted.")
     private boolean watch;
 
     @Mixin
@@ -96,13 +93,13 @@ public final class LocksCommand extends ApiCommand {
     @Override
     protected Answer answer() throws InterruptedException {
         if (election && name == null) {
-            throw misused("--election wants a NAME");
+            throw misused("--election requires NAME");
         }
         if (limit < 1 || limit > 1_000) {
-            throw misused("--limit " + limit + " is not in 1 to 1000");
+            throw misused("--limit must be between 1 and 1000, but is " + limit);
         }
         if (deadlocks && (name != null || watch || forcing.wanted)) {
-            throw misused("--deadlocks stands alone");
+            throw misused("--deadlocks cannot be combined with NAME, --watch or --force-release");
         }
         String problem = forcing.problem(name, watch);
         if (problem != null) {
@@ -130,15 +127,15 @@ public final class LocksCommand extends ApiCommand {
         JsonNode entry = forcing.choose(lock, String.valueOf(name));
         String whom = holder(entry) + " (token " + entry.path("token").asText() + ")";
         if (!forcing.confirmed) {
-            confirm("take " + name + " away from " + whom
-                    + "? Others can get it at once, even if the holder is still working.");
+            confirm("force-release " + name + ", held by " + whom
+                    + "? The next waiter acquires it immediately, even if the holder is still running.");
         }
         JsonNode done = forcing.send(client(), lock, entry);
-        return new Answer(done, name + " taken away from " + whom + ", which may still be running");
+        return new Answer(done, "force-released " + name + "; the previous holder " + whom + " may still be running");
     }
 
     private static String free(@Nullable String name) {
-        return "'" + name + "' is free: nobody holds it or waits for it";
+        return "'" + name + "' is free: it has no holder and no waiters";
     }
 
     private String address() {
@@ -177,7 +174,7 @@ public final class LocksCommand extends ApiCommand {
 
     private void printAll(JsonNode answer) {
         if (answer.path("locks").isEmpty()) {
-            out().println("no lock is in use");
+            out().println("no locks are in use");
             return;
         }
         Table table = new Table("LOCK", "KIND", "HELD BY", "SINCE", "WAITING");
@@ -197,7 +194,7 @@ public final class LocksCommand extends ApiCommand {
         sayDeadlocks(answer.path("deadlocks").asInt() - certain, "possible deadlock");
         int total = answer.path("total").asInt();
         if (total > answer.path("locks").size()) {
-            say("shown are " + answer.path("locks").size() + " of " + total + " (--limit)");
+            say("showing " + answer.path("locks").size() + " of " + total + " locks; use --limit to show more");
         }
     }
 
@@ -211,11 +208,11 @@ public final class LocksCommand extends ApiCommand {
         table.print(out());
         int more = lock.path("waiting").asInt() - lock.path("queue").size();
         if (more > 0) {
-            say(more + " more wait behind these (--limit)");
+            say(more + " more waiters; use --limit to show them");
         }
         if (lock.path("mixed").asBoolean()) {
-            say("kazoo and others use this lock: kazoo may hold it beside the holder above, unless it is made with"
-                    + " extra_lock_patterns=[\"-lock-\", \"__WRIT__\", \"__READ__\"]");
+            say("kazoo and other clients share this lock; kazoo can hold it at the same time as the holder above"
+                    + " unless its lock is created with extra_lock_patterns=[\"-lock-\", \"__WRIT__\", \"__READ__\"]");
         }
     }
 
@@ -232,7 +229,7 @@ public final class LocksCommand extends ApiCommand {
                     + (deadlock.path("certain").asBoolean() ? "deadlock: " : "possible deadlock: ")
                     + deadlock.path("text").asText()));
         }
-        return new Answer(answer, lines.isEmpty() ? List.of("no deadlock") : lines);
+        return new Answer(answer, lines.isEmpty() ? List.of("no deadlocks") : lines);
     }
 
     private static void row(Table table, String place, JsonNode entry, long nowMs) {
@@ -285,7 +282,7 @@ public final class LocksCommand extends ApiCommand {
             if (e.exitCode() != ExitCode.UNAVAILABLE) {
                 throw e;
             }
-            note(e.getMessage() + "; looking again every second");
+            note(e.getMessage() + "; retrying every second");
             troubled = true;
         }
         return !troubled;
@@ -295,30 +292,30 @@ public final class LocksCommand extends ApiCommand {
     private static final class ForcedReleaseRequest {
         @Option(
                 names = "--force-release",
-                description = "Take the lock away from its holder, who is told that it is lost. Wants a --reason.")
+                description = "Force-release the lock and notify its holder of the loss. Requires --reason.")
         private boolean wanted;
 
         @Option(
                 names = "--reason",
                 paramLabel = "TEXT",
-                description = "Why; kept with who did it. 1 to 500 characters.")
+                description = "Reason for the forced release, recorded with the author. 1 to 500 characters.")
         private String reason = "";
 
         @Option(
                 names = "--token",
                 paramLabel = "N",
-                description = "Which entry is taken away: of several readers, or of those who wait.")
+                description = "Fencing token of the entry to remove, if it is a waiter or one of several readers.")
         private @Nullable String token;
 
         @Option(
                 names = "--author",
                 paramLabel = "NAME",
-                description = "Who does it. Default: $$LATCHKEY_AUTHOR, else your user name.")
+                description = "Author to record. Default: $$LATCHKEY_AUTHOR, then the current user name.")
         private String author = "";
 
         @Option(
                 names = {"-y", "--yes"},
-                description = "Do not ask.")
+                description = "Do not prompt for confirmation.")
         private boolean confirmed;
 
         @Mixin
@@ -330,16 +327,16 @@ public final class LocksCommand extends ApiCommand {
             if (!wanted) {
                 return reason.isEmpty() && token == null && !confirmed
                         ? null
-                        : "--reason, --token and --yes belong to --force-release";
+                        : "--reason, --token and --yes require --force-release";
             } else if (name == null) {
-                return "--force-release wants the NAME of a lock";
+                return "--force-release requires the NAME of a lock";
             } else if (watch) {
-                return "give --force-release or --watch, not both";
+                return "--force-release and --watch are mutually exclusive";
             }
             if (reason.isBlank()) {
-                return "--force-release needs a --reason TEXT: it is recorded with your name";
+                return "--force-release requires --reason TEXT, which is recorded with your name";
             }
-            return author.isBlank() ? "--force-release wants an --author: it is kept who did it" : null;
+            return author.isBlank() ? "--force-release requires --author, which is recorded with the reason" : null;
         }
 
         /** The entry that the options mean, among those in an answer of the API. */
@@ -349,7 +346,7 @@ public final class LocksCommand extends ApiCommand {
                 if (lock.path("held").asInt() > 1) {
                     throw new CliFailure(
                             ExitCode.USAGE,
-                            name + " is held by several readers: say which by --token (latchkey locks NAME)");
+                            name + " is held by several readers; select one with --token (see latchkey locks NAME)");
                 }
                 return lock.path("holders").path(0);
             }
@@ -360,7 +357,8 @@ public final class LocksCommand extends ApiCommand {
                     }
                 }
             }
-            throw new CliFailure(ExitCode.NOT_FOUND, "nobody has token " + wantedToken + " in the queue of " + name);
+            throw new CliFailure(
+                    ExitCode.NOT_FOUND, "fencing token " + wantedToken + " not found in the queue of " + name);
         }
 
         JsonNode send(ApiClient client, JsonNode lock, JsonNode entry) throws InterruptedException {

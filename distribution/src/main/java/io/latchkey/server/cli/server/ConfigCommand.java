@@ -1,5 +1,6 @@
 package io.latchkey.server.cli.server;
 
+import io.latchkey.server.CertificateCheck;
 import io.latchkey.server.ServerConfig;
 import io.latchkey.server.cli.command.ClientCommand;
 import io.latchkey.server.cli.command.ExitCode;
@@ -14,23 +15,23 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "config",
-        description = "Check the configuration of a node, and show what comes of file, environment and flags.",
+        description = "Validate server settings and show their effective values.",
         sortOptions = false,
         abbreviateSynopsis = true,
         footer = {
-            "  latchkey config --config latchkey.yaml        only check it",
-            "  latchkey config --config zoo.cfg --effective  what comes of it",
+            "  latchkey config --config latchkey.yaml        validate only",
+            "  latchkey config --config zoo.cfg --effective  also print the effective settings",
             "",
-            "Exit codes: 0 the configuration is right, 2 it is not, or wrong usage."
+            "Exit codes: 0 valid, 2 invalid configuration or usage error."
         })
 public final class ConfigCommand extends ClientCommand {
     @Option(
             names = {"-c", "--config"},
             paramLabel = "FILE",
-            description = "Our YAML, or a ZooKeeper zoo.cfg.")
+            description = "Configuration file: Latchkey YAML or a ZooKeeper zoo.cfg.")
     private @Nullable Path file;
 
-    @Option(names = "--effective", description = "Print every setting with its origin; secrets are not shown.")
+    @Option(names = "--effective", description = "Print every setting with its source. Secrets are hidden.")
     private boolean effective;
 
     @Override
@@ -39,11 +40,12 @@ public final class ConfigCommand extends ClientCommand {
             ResolvedSettings settings =
                     SettingsLoader.load(file, context().environment(), SettingOptions.given(spec()));
             ServerConfig config = ServerConfig.of(settings);
+            CertificateCheck.run(config);
             settings.notices().forEach(this::say);
             if (effective) {
                 out().print(EffectiveYaml.print(settings));
             } else {
-                out().println("the configuration of server " + config.id() + " is right");
+                out().println("the configuration of server " + config.id() + " is valid");
             }
             return ExitCode.OK;
         } catch (ConfigException e) {

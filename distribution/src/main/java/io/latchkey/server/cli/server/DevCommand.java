@@ -32,40 +32,44 @@ import picocli.CommandLine.TypeConversionException;
 
 @Command(
         name = "dev",
-        description = "Run one node, or a cluster of some, on this machine; keeps its data from one start to the next.",
+        description = "Run a local server or cluster for development.%nData is retained between runs.",
         sortOptions = false,
         footer = {
-            "  latchkey dev            one node, http://localhost:8080",
-            "  latchkey dev --nodes 3  three; kill one and see",
+            "  latchkey dev            one server, http://localhost:8080",
+            "  latchkey dev --nodes 3  three servers, for testing failover",
             "  latchkey dev --client-port 2191 --http-port 8090",
             "  latchkey dev --clients-of nacos,apollo",
             "",
-            "Ctrl-C stops all of them. " + ExitCode.HELP
+            "Ctrl-C stops all servers. " + ExitCode.HELP
         })
 public final class DevCommand extends ClientCommand {
-    @Option(names = "--nodes", paramLabel = "N", defaultValue = "1", description = "How many, 1 to 7. Default: 1.")
+    @Option(
+            names = "--nodes",
+            paramLabel = "N",
+            defaultValue = "1",
+            description = "Number of servers, 1 to 7. Default: 1.")
     private int nodes;
 
     @Option(
             names = "--data-dir",
             paramLabel = "DIR",
             description =
-                    "Where data and logs are kept. Default: .latchkey in the project that holds this directory, or in"
-                            + " your home directory if you can't write there.")
+                    "Directory for data and logs. Default: .latchkey in the enclosing project, or in your home directory"
+                            + " if the project is not writable.")
     private @Nullable Path dataDir;
 
     @Option(
             names = "--client-port",
             paramLabel = "PORT",
             defaultValue = "2181",
-            description = "Client port of the first node; the others follow. Default: 2181.")
+            description = "Client port of the first server; further servers use consecutive ports. Default: 2181.")
     private int clientPort;
 
     @Option(
             names = "--http-port",
             paramLabel = "PORT",
             defaultValue = "8080",
-            description = "HTTP port of the first node; the others follow. Default: 8080.")
+            description = "HTTP port of the first server; further servers use consecutive ports. Default: 8080.")
     private int httpPort;
 
     @Option(
@@ -73,7 +77,7 @@ public final class DevCommand extends ClientCommand {
             paramLabel = "NAME",
             split = ",",
             converter = OtherCenterWord.class,
-            description = "Serve clients of other configuration centers too: spring-cloud-config, apollo, nacos.")
+            description = "Also serve the clients of these configuration centers: spring-cloud-config, apollo, nacos.")
     private List<OtherCenter> clientsOf = List.of();
 
     @Override
@@ -84,7 +88,7 @@ public final class DevCommand extends ClientCommand {
         plan.prepare(clientsOf);
         DevEnsemble ensemble = new DevEnsemble(plan);
         context().onShutdown().accept(ensemble::stop);
-        say(nodes == 1 ? "one node starts ..." : nodes + " nodes start ...");
+        say(nodes == 1 ? "starting 1 server ..." : "starting " + nodes + " servers ...");
         if (!ensemble.start()) {
             ensemble.stop();
             return ExitCode.FAILED;
@@ -124,14 +128,14 @@ public final class DevCommand extends ClientCommand {
         }
         out.println();
         table.print(out);
-        out.println("data: " + plan.home() + " (kept; delete it to start afresh)");
-        unused.forEach(other -> out.println("other data, not used now: " + other));
+        out.println("data: " + plan.home() + " (retained; delete it to start with empty data)");
+        unused.forEach(other -> out.println("unused data: " + other));
         clientsOf.stream()
                 .distinct()
-                .forEach(center -> out.println("for clients of " + center.word() + ": "
+                .forEach(center -> out.println(center.word() + " clients: "
                         + setting(center, plan.nodes().get(0))));
         out.println();
-        out.println("Three things to try, in another terminal:");
+        out.println("Try these in another terminal:");
         String api = plan.nodes().stream()
                 .map(node -> "localhost:" + node.httpPort())
                 .collect(Collectors.joining(","));
@@ -142,9 +146,9 @@ public final class DevCommand extends ClientCommand {
         out.println("  " + program + " put app/greeting hello" + (httpPort == 8080 ? "" : option) + "   then open "
                 + plan.nodes().get(0).http());
         out.println("  " + program + " lock nightly-job" + server + " -- "
-                + (Platform.present().hasShell() ? "sleep" : "timeout") + " 10   and the same once more beside it");
+                + (Platform.present().hasShell() ? "sleep" : "timeout") + " 10   run it twice concurrently");
         out.println();
-        out.println("Ctrl-C stops " + (nodes == 1 ? "it." : "all of them."));
+        out.println("Ctrl-C stops " + (nodes == 1 ? "the server." : "all servers."));
         out.flush();
     }
 
@@ -250,7 +254,7 @@ public final class DevCommand extends ClientCommand {
                 }
                 if (!waiting.isEmpty() && System.nanoTime() > giveUp) {
                     DevPlan.DevNode late = waiting.get(0);
-                    say("node " + late.id() + " does not serve after " + TimeUnit.NANOSECONDS.toSeconds(START_NANOS_MAX)
+                    say("server " + late.id() + " is not ready after " + TimeUnit.NANOSECONDS.toSeconds(START_NANOS_MAX)
                             + " s; see " + late.logFile());
                     return false;
                 }
@@ -278,7 +282,7 @@ public final class DevCommand extends ClientCommand {
                 running.put(node, new Running(process, System.nanoTime()));
                 var unused = process.onExit().thenRun(() -> ends.offer(node));
             } catch (IOException e) {
-                throw new UncheckedIOException("cannot start node " + node.id() + ": " + e.getMessage(), e);
+                throw new UncheckedIOException("cannot start server " + node.id() + ": " + e.getMessage(), e);
             } finally {
                 lock.unlock();
             }
@@ -293,9 +297,9 @@ public final class DevCommand extends ClientCommand {
                     return;
                 }
                 if (System.nanoTime() - was.sinceNanos() < LIFE_NANOS_MIN) {
-                    say(lastWords(dead) + "; it is not started again");
+                    say(lastWords(dead) + "; not restarting it");
                 } else {
-                    say(lastWords(dead) + "; it is started again");
+                    say(lastWords(dead) + "; restarting it");
                     start(dead);
                 }
             }
@@ -305,7 +309,7 @@ public final class DevCommand extends ClientCommand {
             Running was = running.get(node);
             String code = was == null ? "" : " with exit code " + was.process().exitValue();
             String words = lastError(node);
-            return "node " + node.id() + " has ended" + code + (words == null ? "" : ": " + words) + "; its log is "
+            return "server " + node.id() + " exited" + code + (words == null ? "" : ": " + words) + "; see "
                     + node.logFile();
         }
 
@@ -323,7 +327,7 @@ public final class DevCommand extends ClientCommand {
                 }
                 return null;
             } catch (IOException e) {
-                return "its log cannot be read: " + e;
+                return "cannot read its log: " + e;
             }
         }
 

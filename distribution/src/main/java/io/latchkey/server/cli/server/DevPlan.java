@@ -30,13 +30,13 @@ record DevPlan(Path home, List<DevNode> nodes) {
      * @throws CliFailure with a message that names the flag to change
      */
     static DevPlan of(int count, Path dataDir, int clientPort, int httpPort) {
-        check(count >= 1 && count <= NODES_MAX, "--nodes must be 1 to " + NODES_MAX + ", not " + count);
+        check(count >= 1 && count <= NODES_MAX, "--nodes must be between 1 and " + NODES_MAX + ", but is " + count);
         checkPorts("--client-port", clientPort, count);
         checkPorts("--http-port", httpPort, count);
         check(
                 Math.abs(clientPort - httpPort) >= count,
-                "--client-port " + clientPort + " and --http-port " + httpPort
-                        + " are too near to each other: each node" + " takes one port from there on");
+                "the ranges starting at --client-port " + clientPort + " and --http-port " + httpPort
+                        + " overlap; each server uses one port from each range");
         for (int i = 0; i < count; i++) {
             check(free(clientPort + i), busy(clientPort + i, "--client-port", count));
             check(free(httpPort + i), busy(httpPort + i, "--http-port", count));
@@ -69,12 +69,12 @@ record DevPlan(Path home, List<DevNode> nodes) {
     private static void checkPorts(String flag, int first, int count) {
         check(
                 first >= 1 && first + count - 1 <= PORT_MAX,
-                flag + " must be a port from 1 to " + (PORT_MAX - count + 1) + ", not " + first);
+                flag + " must be a port between 1 and " + (PORT_MAX - count + 1) + ", but is " + first);
     }
 
     private static String busy(int port, String flag, int count) {
-        return "port " + port + " is taken by another program; choose with " + flag
-                + (count == 1 ? "" : " (" + count + " ports from there on)");
+        return "port " + port + " is already in use; choose another with " + flag
+                + (count == 1 ? "" : " (" + count + " consecutive ports are required)");
     }
 
     private static int freeFrom(int from, int httpPort, int count) {
@@ -84,7 +84,7 @@ record DevPlan(Path home, List<DevNode> nodes) {
                 return port;
             }
         }
-        throw new CliFailure("no port above " + from + " is free for peers; choose with --client-port");
+        throw new CliFailure("no free peer port above " + from + "; choose another --client-port");
     }
 
     private static boolean free(int port) {
@@ -160,7 +160,7 @@ record DevPlan(Path home, List<DevNode> nodes) {
          */
         String yaml(Collection<DevNode> all, Collection<OtherCenter> clientsOf, Path apolloKeyFile) {
             StringJoiner lines = new StringJoiner("\n", "", "\n");
-            lines.add("# written anew by each start of 'latchkey dev'");
+            lines.add("# Generated on every start of 'latchkey dev'; do not edit.");
             lines.add("id: " + id);
             lines.add("data:");
             lines.add("  dir: " + quoted(home.resolve("data").toString()));

@@ -8,35 +8,37 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = ServerArguments.COMMAND,
-        description = "Run one node in the foreground, until SIGTERM or Ctrl-C stops it.",
+        description = "Run a server in the foreground.%nStop it with SIGTERM or Ctrl-C.",
         sortOptions = false,
         abbreviateSynopsis = true,
         footer = {
             "  latchkey server --config latchkey.yaml",
-            "  latchkey server --config /etc/zookeeper/zoo.cfg  ZooKeeper's, as it is",
+            "  latchkey server --config /etc/zookeeper/zoo.cfg  an unmodified ZooKeeper configuration",
             "  latchkey server --data-dir /var/lib/latchkey --client-port 2182",
             "",
-            "Exit codes: 1 the node could not start or had to end, 2 wrong usage or configuration,"
-                    + " 143 ended by SIGTERM, 130 by Ctrl-C."
+            "Exit codes: 1 startup failure or fatal error, 2 usage or configuration error, 143 stopped by"
+                    + " SIGTERM, 130 stopped by Ctrl-C."
         })
 public final class ServerCommand extends ClientCommand {
     @Option(
             names = {ServerArguments.CONFIG_SHORT, ServerArguments.CONFIG},
             paramLabel = "FILE",
-            description = "Our YAML, or a ZooKeeper zoo.cfg.")
+            description = "Configuration file: Latchkey YAML or a ZooKeeper zoo.cfg.")
     private @Nullable Path file;
 
     @Option(
             names = "--end-with",
             paramLabel = "PID",
             hidden = true,
-            description = "Stop when the process with this id has ended; 0: when standard input has.")
+            description = "Stop when the process with this ID exits, or, for 0, when standard input closes.")
     private @Nullable Long parent;
 
     @Option(
             names = "--rehearse",
             hidden = true,
-            description = "First let three nodes start twice in this process, with data below the data directory.")
+            description =
+                    "First start a three-server cluster twice in this process, with data under the data directory, to"
+                            + " load classes.")
     private boolean rehearse;
 
     @Override

@@ -106,7 +106,7 @@ public record ServerRun(ProcessContext context, ServerArguments arguments, Consu
             }
             return problem != null;
         } catch (IOException e) {
-            say.accept("cannot look into " + config.dataDir() + ": " + e);
+            say.accept("cannot read " + config.dataDir() + ": " + e);
             return true;
         }
     }
@@ -131,7 +131,7 @@ public record ServerRun(ProcessContext context, ServerArguments arguments, Consu
         try {
             context.stdin().transferTo(OutputStream.nullOutputStream());
         } catch (IOException e) {
-            log.info("standard input can't be read any more, which counts as its end", e);
+            log.info("cannot read standard input; treating it as closed", e);
         }
     }
 
@@ -156,8 +156,8 @@ public record ServerRun(ProcessContext context, ServerArguments arguments, Consu
         static @Nullable String problem(Path dataDir, Path logDir, Path own) throws IOException {
             for (Path dir : List.of(dataDir, logDir)) {
                 if (Files.exists(dir.resolve(ImportTarget.UNFINISHED)) && !Files.exists(own)) {
-                    return "an import or a restore into " + dir + " did not end: run it again, or delete "
-                            + dir.resolve(ImportTarget.UNFINISHED) + " to begin with an empty tree";
+                    return "an import or restore into " + dir + " was interrupted; run it again, or delete "
+                            + dir.resolve(ImportTarget.UNFINISHED) + " to start with empty data";
                 }
             }
             List<Path> found = new ArrayList<>();
@@ -172,11 +172,11 @@ public record ServerRun(ProcessContext context, ServerArguments arguments, Consu
             if (found.isEmpty() || Files.exists(own)) {
                 return null;
             }
-            return found.get(0).getParent() + " has data of Apache ZooKeeper (files: " + found.size()
-                    + "), and this server would serve an empty tree. Take them over first,"
-                    + " once ZooKeeper has stopped: " + command(dataDir, logDir) + ". Or while it runs, into"
-                    + " a server with a data.dir of its own: latchkey import zookeeper --live HOST:PORT. To begin with an empty"
-                    + " tree all the same, set data.ignoreZooKeeper: true";
+            return found.get(0).getParent() + " contains Apache ZooKeeper data (files: " + found.size()
+                    + "), which this server would ignore. Stop ZooKeeper and import it with: "
+                    + command(dataDir, logDir)
+                    + ". To import from a running ZooKeeper, use a separate data.dir and run: latchkey import zookeeper"
+                    + " --live HOST:PORT. To start with empty data anyway, set data.ignoreZooKeeper: true";
         }
 
         /** The command that imports the data to a directory beside ZooKeeper's, where this server looks for it. */
@@ -205,7 +205,7 @@ public record ServerRun(ProcessContext context, ServerArguments arguments, Consu
             try {
                 configs = configs();
             } catch (ConfigException | IOException e) {
-                throw new CliFailure("the rehearsal failed: " + e.getMessage());
+                throw new CliFailure("warm-up failed: " + e.getMessage());
             }
             Vertx vertx = NodeProcess.vertx(configs.get(0));
             try {
@@ -260,13 +260,13 @@ public record ServerRun(ProcessContext context, ServerArguments arguments, Consu
             }
             await(Future.join(deployed));
             for (NodeVerticle node : nodes) {
-                until(vertx, "a node serves", () -> DevPlan.DevNode.mode(node.clientPort()) != null);
+                until(vertx, "a server is ready", () -> DevPlan.DevNode.mode(node.clientPort()) != null);
             }
             if (writing) {
                 write(nodes.get(0).clientPort());
                 for (ServerConfig config : configs) {
                     Path snapshots = config.dataDir().resolve("snapshots");
-                    until(vertx, "a node takes a snapshot", () -> holdsSnapshot(snapshots));
+                    until(vertx, "a server takes a snapshot", () -> holdsSnapshot(snapshots));
                 }
             }
             for (Future<String> id : deployed) {
@@ -279,7 +279,7 @@ public record ServerRun(ProcessContext context, ServerArguments arguments, Consu
             try (LockClient client = LockClient.connect("127.0.0.1:" + port)) {
                 client.lock("rehearsal").acquire().close();
             } catch (LatchkeyException e) {
-                throw new CliFailure("the rehearsal failed: " + e.getMessage());
+                throw new CliFailure("warm-up failed: " + e.getMessage());
             }
         }
 
@@ -287,7 +287,7 @@ public record ServerRun(ProcessContext context, ServerArguments arguments, Consu
             try (DirectoryStream<Path> files = Files.newDirectoryStream(snapshots, "snapshot-????????????????")) {
                 return files.iterator().hasNext();
             } catch (IOException e) {
-                throw new CliFailure("the rehearsal can't read " + snapshots + ": " + e);
+                throw new CliFailure("warm-up cannot read " + snapshots + ": " + e);
             }
         }
 
@@ -295,8 +295,7 @@ public record ServerRun(ProcessContext context, ServerArguments arguments, Consu
             long giveUp = System.nanoTime() + TimeUnit.SECONDS.toNanos(WAIT_SECONDS_MAX);
             while (!holds.getAsBoolean()) {
                 if (System.nanoTime() > giveUp) {
-                    throw new CliFailure(
-                            "the rehearsal failed: it took more than " + WAIT_SECONDS_MAX + " s until " + what);
+                    throw new CliFailure("warm-up timed out after " + WAIT_SECONDS_MAX + " s waiting until " + what);
                 }
                 await(vertx.timer(POLL_MS, TimeUnit.MILLISECONDS));
             }
@@ -306,7 +305,7 @@ public record ServerRun(ProcessContext context, ServerArguments arguments, Consu
             try {
                 future.toCompletionStage().toCompletableFuture().get(WAIT_SECONDS_MAX, TimeUnit.SECONDS);
             } catch (ExecutionException | TimeoutException e) {
-                throw new CliFailure("the rehearsal failed: " + e);
+                throw new CliFailure("warm-up failed: " + e);
             }
         }
     }

@@ -13,8 +13,8 @@ import picocli.CommandLine.Model.UsageMessageSpec;
 /** Makes a flag for each setting of a server from the table of settings. */
 public final class SettingOptions {
     private static final String HEADING =
-            "%nSettings, each also a key of FILE and a variable like LATCHKEY_CLIENT_PORT;"
-                    + "%nflags win over variables, these over FILE:%n";
+            "%nSettings (also available as keys in FILE and as variables such as LATCHKEY_CLIENT_PORT;%nflags"
+                    + " override variables, which override FILE):%n";
 
     private SettingOptions() {}
 
@@ -39,8 +39,9 @@ public final class SettingOptions {
 
     private static OptionSpec option(Setting<?> setting) {
         String fallback = setting.fallback() == null ? "" : " Default: " + setting.fallback() + ".";
-        String seen =
-                setting.secret() ? " Here all users of the machine see it: better " + setting.variable() + "." : "";
+        String seen = setting.secret()
+                ? " Visible to all users of the machine when passed as a flag; prefer " + setting.variable() + "."
+                : "";
         return OptionSpec.builder(setting.flag())
                 .paramLabel("VALUE")
                 .type(String.class)

@@ -81,7 +81,7 @@ class AuditCommandTest {
     void what_is_no_time_or_action_is_said() {
         CliRun time = run("audit", "--until", "yesterday");
         assertThat(time.exitCode()).isEqualTo(ExitCode.USAGE);
-        assertThat(time.err()).contains("'yesterday' is no time: write 2d");
+        assertThat(time.err()).contains("invalid time 'yesterday'; use an age such as 2d");
         assertThat(run("audit", "--action", "remove").err()).contains("there are make, change, delete");
         assertThat(run("audit", "--key", "orders/pool.max").err()).contains("stands alone, without --key");
     }

@@ -143,7 +143,7 @@ class ClientPortTest {
                 .contains("the client port is still open")
                 .doesNotContain("latchkey login");
         assertThat(ann("", "access", "explain", "ben", "write", "orders/a").err())
-                .contains("by the client port, everybody may also read and change all configuration");
+                .contains("on the client port, unauthenticated clients can also read and change all configuration");
     }
 
     @Test
@@ -169,7 +169,8 @@ class ClientPortTest {
                 .contains("nothing was changed");
         CliRun unconfirmed = ann("no\n", "access", "close");
         assertThat(unconfirmed.exitCode()).isEqualTo(ExitCode.FAILED);
-        assertThat(unconfirmed.err()).contains("3 connected clients are refused", "nothing was changed");
+        assertThat(unconfirmed.err())
+                .contains("Requests from 3 connected clients will be denied", "nothing was changed");
         expectServed(strangers.get(0));
         assertThat(ann("", "access", "status").exitCode()).isEqualTo(ExitCode.NOT_ALLOWED);
 
@@ -233,13 +234,13 @@ class ClientPortTest {
         ann("", "users", "add", "eve", "--role", "keeper", "--password-file", password.toString());
         CliRun refused = by("eve", "", "access", "close", "--yes");
         assertThat(refused.exitCode()).isEqualTo(ExitCode.FAILED);
-        assertThat(refused.err()).contains("as open as before", "eve may not do", "role admin");
+        assertThat(refused.err()).contains("is still open", "eve cannot grant", "role admin");
         expectServed(connect(3));
         ann("", "roles", "set", "anonymous", "read config:orders");
         ann("", "access", "close", "--yes");
         CliRun shut = by("eve", "", "access", "open", "--yes");
         assertThat(shut.exitCode()).as(shut.out()).isEqualTo(ExitCode.FAILED);
-        assertThat(shut.err()).contains("still be shut", "role admin");
+        assertThat(shut.err()).contains("may still require authentication", "role admin");
         ann("", "access", "open", "--yes");
     }
 
@@ -248,7 +249,7 @@ class ClientPortTest {
         connect(3);
         CliRun one = CliRun.of(
                 "access", "status", "--api", nodes.api(1), "--user", "ann", "--password-file", password.toString());
-        assertThat(one.err()).contains("not asked: server 2, 3");
+        assertThat(one.err()).contains("server 2, 3 was not queried");
         assertThat(ann("", "access", "status").err()).doesNotContain("not asked");
     }
 }

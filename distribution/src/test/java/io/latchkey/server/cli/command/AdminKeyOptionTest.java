@@ -145,7 +145,7 @@ class AdminKeyOptionTest {
                         "this takes the administrator's key: send it as Authorization: Bearer KEY, or give"
                                 + " --admin-key-file");
         assertThat(ApiClient.refusal(URI.create("http://localhost:8080"), 401, problem))
-                .hasMessage("this takes the administrator's key: give --admin-key-file");
+                .hasMessage("requires the admin key: give --admin-key-file");
     }
 
     @Test
@@ -179,7 +179,7 @@ class AdminKeyOptionTest {
                     Map.of("LATCHKEY_API", environment(dir).get("LATCHKEY_API")),
                     ("members remove " + wrong).split(" "));
             assertThat(refused.exitCode()).as(wrong).isEqualTo(ExitCode.FAILED);
-            assertThat(refused.err()).contains("is no member").contains("members are [1, 4]");
+            assertThat(refused.err()).contains("is not a member").contains("[1, 4]");
         }
         assertThat(sent).hasSize(3).allMatch(request -> request.startsWith("GET"));
     }
@@ -188,13 +188,13 @@ class AdminKeyOptionTest {
     void a_file_without_a_key_is_named_and_not_repeated() throws Exception {
         CliRun none = run(environment(dir.resolve("none")), "leader", "transfer");
         assertThat(none.exitCode()).isEqualTo(ExitCode.FAILED);
-        assertThat(none.err())
-                .hasLineCount(1)
-                .contains("cannot read the administrator's key in " + dir.resolve("none"));
+        assertThat(none.err()).hasLineCount(1).contains("cannot read the admin key from " + dir.resolve("none"));
         for (String wrong : List.of("", "open\nsesame", "öpen sesame")) {
             CliRun run = run(environment(Files.writeString(dir.resolve("wrong"), wrong)), "leader", "transfer");
             assertThat(run.exitCode()).isEqualTo(ExitCode.FAILED);
-            assertThat(run.err()).contains("no key in " + dir.resolve("wrong")).doesNotContain("sesame");
+            assertThat(run.err())
+                    .contains("does not contain a valid admin key" + dir.resolve("wrong"))
+                    .doesNotContain("sesame");
         }
         assertThat(sent).isEmpty();
     }

@@ -82,7 +82,7 @@ class ApiClientTest {
         }
         assertThat(asked.get()).isGreaterThanOrEqualTo(2);
         assertThatThrownBy(() -> new ApiClient(List.of(uri(troubled))).get("/locks"))
-                .hasMessageContaining("the connection broke");
+                .hasMessageContaining("was lost");
     }
 
     /** A port with TLS hangs up on who speaks without, and the other way round the answer is no TLS. */
@@ -90,12 +90,12 @@ class ApiClientTest {
     void who_takes_one_kind_of_port_for_the_other_is_told() throws IOException {
         status = HANGS_UP;
         assertThatThrownBy(() -> new ApiClient(List.of(uri(troubled))).get("/locks"))
-                .hasMessageEndingWith("; is this the port for HTTP? If it has TLS, its address begins with https://");
+                .hasMessageEndingWith("; check that this is the HTTP port, and use https:// if it has TLS enabled");
         try (ServerSocket plain = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             new Thread(() -> refuse(plain)).start();
             URI secure = URI.create("https://127.0.0.1:" + plain.getLocalPort());
             assertThatThrownBy(() -> new ApiClient(List.of(secure)).get("/locks"))
-                    .hasMessageEndingWith("; this port has no TLS: write http://" + secure.getAuthority());
+                    .hasMessageEndingWith("; this port does not use TLS, so use http://" + secure.getAuthority());
         }
     }
 
@@ -106,7 +106,7 @@ class ApiClientTest {
         answer = "{\"type\": \"urn:latchkey:problem:other-scheme\", \"detail\": \"this port speaks TLS\"}";
         assertThat(client().get("/locks")).isEmpty();
         assertThatThrownBy(() -> new ApiClient(List.of(uri(troubled))).get("/locks"))
-                .hasMessage(uri(troubled) + ": this port speaks TLS")
+                .hasMessage(uri(troubled) + ": this port requires TLS")
                 .extracting(failure -> ((CliFailure) failure).exitCode())
                 .isEqualTo(ExitCode.UNAVAILABLE);
     }
@@ -116,7 +116,7 @@ class ApiClientTest {
     void a_host_that_nobody_knows_is_not_one_where_nothing_listens() {
         URI nowhere = URI.create("http://" + "x".repeat(64) + ".invalid:8080");
         assertThatThrownBy(() -> new ApiClient(List.of(nowhere)).get("/locks"))
-                .hasMessage("the host " + nowhere.getHost() + " of " + nowhere + " is not known here");
+                .hasMessage("cannot resolve host " + nowhere.getHost() + " of " + nowhere + " of ");
     }
 
     /** Says in clear text that it wants none of it, to each who comes: the client may come again. */
@@ -166,7 +166,7 @@ class ApiClientTest {
     void a_change_that_may_have_been_made_is_not_made_again() {
         status = HANGS_UP;
         assertThatThrownBy(() -> client().send("DELETE", "/config/a/b", Map.of(), null))
-                .hasMessageContaining("may have been made or not");
+                .hasMessageContaining("may have been applied");
         assertThat(asked.get()).isEqualTo(1);
         status = 503;
         assertThatThrownBy(() -> client().send("DELETE", "/config/a/b", Map.of(), null))

@@ -51,7 +51,7 @@ class DeliveryCommandTest {
             String api = nodes.api(); // a server that has just lost its leader is passed over
 
             CliRun put = CliRun.of("put", "orders/pool.max", "20", "--wait", PATIENCE, "--api", api);
-            assertThat(put.out()).as(put.err()).contains("3 of 3 applications have version 1");
+            assertThat(put.out()).as(put.err()).contains("3 of 3 instances have version 1");
             for (Application each : applications) {
                 assertThat(each.view().getInt("pool.max", 0)).isEqualTo(20);
             }
@@ -64,12 +64,11 @@ class DeliveryCommandTest {
             CliRun refused = CliRun.of("put", "orders/pool.max", "many", "--wait", PATIENCE, "--api", api);
             assertThat(refused.exitCode()).isEqualTo(ExitCode.FAILED);
             assertThat(refused.err())
-                    .contains(
-                            "0 of 3 applications have version 2", "mail (mail@host): refused: pool.max can't be read");
+                    .contains("0 of 3 instances have version 2", "mail (mail@host): refused: pool.max can't be read");
 
             nodes.stop(3);
             CliRun after = CliRun.of("put", "orders/pool.max", "40", "--wait", PATIENCE, "--api", api);
-            assertThat(after.out() + after.err()).contains("3 of 3 applications have version 3");
+            assertThat(after.out() + after.err()).contains("3 of 3 instances have version 3");
             applications.forEach(each -> each.client().close());
         }
     }
@@ -133,7 +132,7 @@ class DeliveryCommandTest {
             String api = nodes.api();
             assertThat(CliRun.of("put", "orders/pool.max", "20", "--wait", PATIENCE, "--api", api)
                             .out())
-                    .contains("1 of 1 application has version 1");
+                    .contains("1 of 1 instance has version 1");
             CliRun gray = CliRun.of("gray", "start", "orders/pool.max", "50", "--address", "127.0.0.1", "--api", api);
             assertThat(gray.out()).as(gray.err()).contains("orders gray release 1: 1 client gets it");
             Waiting.until("it has it", () -> shop.view().getInt("pool.max", 0) == 50);
@@ -141,18 +140,18 @@ class DeliveryCommandTest {
             CliRun other = CliRun.of("put", "orders/pool.max", "30", "--wait", PATIENCE, "--api", api);
             assertThat(other.exitCode()).isEqualTo(ExitCode.FAILED);
             assertThat(other.err())
-                    .contains("0 of 1 application has version 2", "pool.max has another value by gray release 1");
+                    .contains("0 of 1 instance has version 2", "pool.max has a different value from gray release 1");
             assertThat(CliRun.of("delivery", "orders", "--api", api).out()).contains("gray releases:", "127.0.0.1");
             assertThat(CliRun.of("gray", "widen", "orders", "1", "--label", "zone=b", "--api", api)
                             .out())
-                    .contains("0 clients get it now");
+                    .contains("0 instances now receive it");
             Waiting.until("it has what is published", () -> shop.view().getInt("pool.max", 0) == 30);
             assertThat(CliRun.of("gray", "promote", "orders", "1", "--api", api).exitCode())
                     .as("30 came meanwhile")
                     .isEqualTo(ExitCode.CONFLICT);
             assertThat(CliRun.of("gray", "promote", "orders", "1", "--force", "--api", api)
                             .out())
-                    .contains("published to everybody; orders release 3");
+                    .contains("promoted to all instances; orders release 3");
             Waiting.until("it has it again", () -> shop.view().getInt("pool.max", 0) == 50);
             shop.client().close();
         }

@@ -47,10 +47,10 @@ class RecursiveRmTest {
 
     private static void takeBack(String output) {
         String command = output.lines()
-                .filter(line -> line.startsWith("take it back by: latchkey "))
+                .filter(line -> line.startsWith("undo with: latchkey "))
                 .findFirst()
                 .orElseThrow();
-        server.done(command.substring("take it back by: latchkey ".length()).split(" "));
+        server.done(command.substring("undo with: latchkey ".length()).split(" "));
     }
 
     @Test
@@ -80,7 +80,7 @@ class RecursiveRmTest {
         server.done("namespace", "bank", "--description", "ours");
         server.done("drafts", "save", "bank/rate", "2");
         server.done("gray", "start", "bank/rate", "3", "--percent", "5");
-        assertThat(server.run("rm", "bank").err()).contains("still has the key");
+        assertThat(server.run("rm", "bank").err()).contains("is not empty");
         assertThat(server.run("rm", "bank", "-r").err())
                 .contains("the namespace bank with 5 keys, 1 draft, 1 gray release and its settings?");
         String all = server.done("rm", "bank", "-r", "--yes");
@@ -132,8 +132,9 @@ class RecursiveRmTest {
     @Test
     void what_can_not_be_meant_is_refused() {
         server.done("put", "odd/a", "1");
-        assertThat(server.run("rm", "odd/a", "--dry-run").err()).contains("--dry-run is for --recursive");
-        assertThat(server.run("rm", "odd/a", "-r", "--if-version", "1").err()).contains("for one key");
+        assertThat(server.run("rm", "odd/a", "--dry-run").err()).contains("--dry-run requires --recursive");
+        assertThat(server.run("rm", "odd/a", "-r", "--if-version", "1").err())
+                .contains("--if-version cannot be combined");
         assertThat(server.run("rm", "odd/b/", "-r", "--yes").exitCode()).isEqualTo(ExitCode.NOT_FOUND);
         assertThat(server.run("rm", "none", "-r", "--yes").exitCode()).isEqualTo(ExitCode.NOT_FOUND);
         assertThat(server.run("rollback", "odd/a", "--with-settings").exitCode())

@@ -104,7 +104,7 @@ class ReleaseCommandsTest {
         assertThat(done("drafts", "list", "shop")).contains("rate", "more", "new.txt");
         assertThat(done("drafts", "diff", "shop", "rate"))
                 .isEqualTo("--- rate version 1\n+++ rate draft 1\n@@ -1,1 +1,1 @@\n-1\n+2\n");
-        assertThat(run("drafts", "approve", "shop", "rate").err()).contains("write KEY=N");
+        assertThat(run("drafts", "approve", "shop", "rate").err()).contains("must have the form KEY=N");
         assertThat(run("drafts", "approve", "shop", "rate=1").err()).contains("signed in");
         done("put", "shop/rate", "3");
         CliRun outdated = run("drafts", "publish", "shop");
@@ -115,15 +115,16 @@ class ReleaseCommandsTest {
         done("drafts", "save", "shop/rate", "9", "--percent", "5", "--label", "zone=a");
         assertThat(done("drafts", "list", "shop")).contains("zone=a 5%");
         assertThat(done("drafts", "publish", "shop"))
-                .isEqualTo("shop gray release 1 has begun; give it to everybody by: latchkey gray promote shop 1\n");
-        assertThat(run("gray", "promote", "shop", "1", "--override").err()).contains("has to say why");
-        assertThat(done("gray", "promote", "shop", "1")).contains("published to everybody", "1 key changed");
+                .isEqualTo(
+                        "shop gray release 1 started; publish it to all instances with: latchkey gray promote shop 1\n");
+        assertThat(run("gray", "promote", "shop", "1", "--override").err()).contains("requires a reason");
+        assertThat(done("gray", "promote", "shop", "1")).contains("promoted to all instances", "1 key changed");
         assertThat(done("get", "shop/new.txt")).isEqualTo("hello\n");
         assertThat(done("search", "HELLO", "shop")).isEqualTo("shop/new.txt:1: hello\n");
         assertThat(run("search", "nothing-has-this").exitCode()).isEqualTo(ExitCode.NOT_FOUND);
         assertThat(done("namespace", "shop", "--revisions", "5", "--description", "ours"))
                 .contains("revisions", "5", "ours");
-        assertThat(run("namespace", "shop", "--review", "true").err()).contains("make users first");
+        assertThat(run("namespace", "shop", "--review", "true").err()).contains("create users and sign in first");
     }
 
     @Test
@@ -147,8 +148,10 @@ class ReleaseCommandsTest {
     @Test
     void what_can_not_be_meant_is_said() throws Exception {
         String one = file("one", "1");
-        assertThat(run("put", "orders/key", "-f", one, "-f", one).err()).contains("end orders/key with a slash");
-        assertThat(run("put", "orders", "-f", one, "--if-version", "1").err()).contains("for one key");
+        assertThat(run("put", "orders/key", "-f", one, "-f", one).err())
+                .contains("orders/key must be a namespace or end with a slash");
+        assertThat(run("put", "orders", "-f", one, "--if-version", "1").err())
+                .contains("--if-version cannot be combined");
         assertThat(run("rollback", "orders").exitCode()).isEqualTo(ExitCode.USAGE);
         assertThat(run("rollback", "orders/a", "1", "--at", "2").exitCode()).isEqualTo(ExitCode.USAGE);
         assertThat(run("rollback", "orders/a", "--release", "2").err()).contains("latchkey rollback orders");

@@ -107,7 +107,7 @@ class BackupKeysTest {
         server.done("put", "big/a", "1");
         server.done("put", "big/b", "2");
         CliRun run = server.run("restore", file, "--only", "big");
-        assertThat(run.err()).contains("big takes 2 releases");
+        assertThat(run.err()).contains("big: the change is too large for one release and is split into 2 releases");
         assertThat(run.out()).contains("latchkey rollback big --release 7,6\n");
         assertThat(server.done("rollback", "big", "--release", "7,6")).contains("release 8, 1", "release 9, 1");
         assertThat(server.done("get", "big/a") + server.done("get", "big/b")).isEqualTo("1\n2\n");
@@ -117,12 +117,15 @@ class BackupKeysTest {
     void what_can_not_be_meant_is_refused() throws Exception {
         server.done("put", "odd/db/url", "1");
         String file = backup("odd.backup");
-        refused(server.run("restore", file, "--only", "none"), ExitCode.NOT_FOUND, "no namespace 'none'", "odd");
+        refused(server.run("restore", file, "--only", "none"), ExitCode.NOT_FOUND, "namespace 'none' not found", "odd");
         refused(server.run("restore", file, "--only", "odd/db"), ExitCode.NOT_FOUND, "no key odd/db, but db/url");
         refused(server.run("restore", file, "--only", ""), ExitCode.USAGE, "names no namespace");
         refused(server.run("restore", file, "--only", "odd/db/url", "--prune"), ExitCode.USAGE, "is a key");
-        refused(server.run("restore", file, "--only", "odd", "--replace"), ExitCode.USAGE, "--replace is for the data");
-        refused(CliRun.of("restore", file, "--dry-run"), ExitCode.USAGE, "say which, by --only");
+        refused(
+                server.run("restore", file, "--only", "odd", "--replace"),
+                ExitCode.USAGE,
+                "--replace applies to the data directory");
+        refused(CliRun.of("restore", file, "--dry-run"), ExitCode.USAGE, "requires --only");
         Path broken = Files.write(dir.resolve("broken"), new byte[] {1, 2, 3});
         refused(server.run("restore", broken.toString(), "--only", "odd"), ExitCode.FAILED, broken.toString());
         assertThat(server.done("releases", "odd").lines())

@@ -60,7 +60,7 @@ class ServerDataOptionsTest {
                 .isEqualTo(new Place(
                         home.resolve("data"),
                         Path.of("/journal"),
-                        "start the service, as by: systemctl start latchkey"));
+                        "start the service, for example with: systemctl start latchkey"));
         assertThat(find("--config", installed.toString())).isEqualTo(find());
         assertThat(find("--data-dir", home + "/data"))
                 .as("who types the directory need not know of the other one")
@@ -72,8 +72,8 @@ class ServerDataOptionsTest {
         install("  dir: data\n");
         assertThatThrownBy(() -> find("--data-dir", home.toString()))
                 .isInstanceOf(CliFailure.class)
-                .hasMessageContaining("would not look into " + home)
-                .hasMessageContaining("give --data-dir " + home + "/data");
+                .hasMessageContaining("would not read " + home)
+                .hasMessageContaining("pass --data-dir " + home + "/data");
         install("  dir: /elsewhere\n");
         assertThatThrownBy(() -> find("--data-dir", home.toString())).hasMessageContaining("/elsewhere");
     }
@@ -120,9 +120,9 @@ class ServerDataOptionsTest {
                 .isEqualTo(new Place(
                         Path.of("/srv/data"),
                         Path.of("/srv/data"),
-                        "start the service, as by: systemctl start latchkey"));
+                        "start the service, for example with: systemctl start latchkey"));
         assertThat(find("--data-dir", "/srv/data")).isEqualTo(find());
-        assertThatThrownBy(() -> find("--data-dir", "/srv")).hasMessageContaining("would not look into /srv");
+        assertThatThrownBy(() -> find("--data-dir", "/srv")).hasMessageContaining("would not read /srv");
         systemd(
                 usual,
                 "WorkingDirectory=-/srv",

@@ -96,7 +96,7 @@ class ExportsOfOthersTest {
                 .containsOnlyKeys("new");
         assertThatThrownBy(() -> apollo(files, null, "", "")).hasMessageContaining("--env DEV");
         assertThatThrownBy(() -> apollo(files, KeyName.parsePrefix("new"), "", "PRO"))
-                .hasMessageContaining("there is bill, shop");
+                .hasMessageContaining("contains bill, shop");
         assertThatThrownBy(() -> apollo(files, SHOP, "shop/UAT", "")).hasMessageContaining("nothing of that");
         assertThatThrownBy(() -> apollo(files, KeyName.parsePrefix("shop/db/"), "shop/PRO/default/db", ""))
                 .hasMessageContaining("latchkey import shop+db FILE");
@@ -148,7 +148,7 @@ class ExportsOfOthersTest {
         for (String damaged : List.of(whole.replace("}]", "},]"), "// old\n" + whole, "```json\n" + whole + "\n```")) {
             assertThatThrownBy(() -> apollo(files(file, damaged), null, "", ""))
                     .hasMessageContaining(file)
-                    .hasMessageContaining("no whole JSON: export it again");
+                    .hasMessageContaining("not valid JSON; export it again");
         }
         SortedMap<String, byte[]> ofWindows = new TreeMap<>(Map.of(file, "a=\u4f60".getBytes(Charset.forName("GBK"))));
         assertThatThrownBy(() -> apollo(ofWindows, null, "", "")).hasMessageContaining("not text in UTF-8");

@@ -61,7 +61,7 @@ class ArchiveReaderTest {
             String[] parts = name.split("/");
             assertThatThrownBy(() -> read(Charset.forName(parts[1]), Map.of(parts[0], "1")))
                     .as(name)
-                    .hasMessageContaining("unpack it");
+                    .hasMessageContaining("extract the archive");
         }
     }
 
@@ -71,7 +71,7 @@ class ArchiveReaderTest {
         Path file = zip(UTF_8, Map.of(path, "1"));
         assertThatThrownBy(() -> GivenFiles.read(file))
                 .isInstanceOf(CliFailure.class)
-                .hasMessageContaining("leads out of it");
+                .hasMessageContaining("points outside the archive");
     }
 
     @Test
@@ -80,7 +80,7 @@ class ArchiveReaderTest {
         assertThat(Files.size(file)).isLessThan(60_000);
         assertThatThrownBy(() -> GivenFiles.read(file))
                 .isInstanceOf(CliFailure.class)
-                .hasMessageContaining("more than 1000000 bytes");
+                .hasMessageContaining("1000000 bytes");
         assertThatThrownBy(() -> GivenFiles.read(Files.writeString(dir.resolve("b.zip"), "no archive")))
                 .isInstanceOf(CliFailure.class)
                 .hasMessageContaining("zip archive");

@@ -101,10 +101,14 @@ class FilesInAndOutTest {
     void what_was_not_meant_to_be_published_takes_force() throws Exception {
         String lfs = "version https://git-lfs.github.com/spec/v1\noid sha256:0\nsize 9\n";
         Path folder = files("stray", Map.of("stray/a.txt", "a\n<<<<<<< HEAD\n", "stray/b.txt", "=======\ntitle\n"));
-        failed(server.run("apply", "-f", folder.toString()), ExitCode.FAILED, "a.txt has the mark", "line 2");
+        failed(
+                server.run("apply", "-f", folder.toString()),
+                ExitCode.FAILED,
+                "a.txt contains a merge conflict marker",
+                "line 2");
         failed(server.run("import", "stray", folder.resolve("stray").toString()), ExitCode.FAILED, "a.txt");
         Files.writeString(folder.resolve("stray/a.txt"), lfs);
-        failed(server.run("apply", "-f", folder.toString()), ExitCode.FAILED, "a.txt is a pointer of Git LFS");
+        failed(server.run("apply", "-f", folder.toString()), ExitCode.FAILED, "a.txt is a Git LFS pointer");
         failed(
                 server.run("put", "stray", "-f", folder.resolve("stray/a.txt").toString()),
                 ExitCode.FAILED,
@@ -136,7 +140,11 @@ class FilesInAndOutTest {
         server.done("put", "choice/a", "old");
         String folder = files("choice", Map.of("a", "new", "b", "1", ".DS_Store", "x", ".git/config", "x"))
                 .toString();
-        failed(server.run("import", "choice", folder), ExitCode.CONFLICT, "1 keys have other values: a", "overwrite");
+        failed(
+                server.run("import", "choice", folder),
+                ExitCode.CONFLICT,
+                "1 keys have different values: a",
+                "overwrite");
         assertThat(server.run("get", "choice/b").exitCode()).isEqualTo(ExitCode.NOT_FOUND);
         CliRun dry = server.run("import", "choice", folder, "--on-conflict", "overwrite", "--dry-run");
         assertThat(dry.out()).contains("~ choice/a  (version 1)", "+ choice/b");
@@ -159,7 +167,7 @@ class FilesInAndOutTest {
         CliRun first = server.run(apply);
         assertThat(first.exitCode()).as(first.err()).isZero();
         assertThat(first.out()).contains("red release 1, 2 keys", "blue release 1, 1 key");
-        assertThat(first.err()).contains("left out: README.md");
+        assertThat(first.err()).contains("skipped README.md");
         assertThat(server.done(apply)).contains("red: nothing to change", "blue: nothing to change");
 
         files("git", Map.of("blue/limits.json", "{\"max\": 1}", "red/app.yaml", "a: ["));
@@ -228,6 +236,6 @@ class FilesInAndOutTest {
         assertThat(server.done("get", "links/a")).isEqualTo("1\n");
         Path secret = Files.write(dir.resolve("secret"), "s".getBytes(UTF_8));
         Files.createSymbolicLink(folder.resolve("b"), secret);
-        failed(server.run("import", "links", folder.toString()), ExitCode.FAILED, "leads out of the folder");
+        failed(server.run("import", "links", folder.toString()), ExitCode.FAILED, "points outside the directory");
     }
 }

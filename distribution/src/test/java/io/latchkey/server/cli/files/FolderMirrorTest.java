@@ -57,7 +57,7 @@ class FolderMirrorTest {
         for (String key : List.of("theirs", "theirs/below")) {
             assertThatThrownBy(() -> update(mirror, Map.of("a", "2", key, "2", "z", "2")))
                     .isInstanceOf(CliFailure.class)
-                    .hasMessageContaining("the file theirs is there already")
+                    .hasMessageContaining("theirs already exists")
                     .hasMessageContaining("nothing was changed");
             assertThat(files()).isEqualTo(before);
         }

@@ -73,7 +73,10 @@ class OtherSystemsTest {
             mirror.update(values(Map.of("site.conf", "1")));
             mirror.update(values(Map.of("site.conf", "2", "Site.conf", "other")));
             assertThat(read(folder)).isEqualTo(Map.of("site.conf", "2"));
-            assertThat(said).singleElement().asString().contains("'Site.conf' (here the same as 'site.conf')");
+            assertThat(said)
+                    .singleElement()
+                    .asString()
+                    .contains("'Site.conf' (conflicts with 'site.conf' on this file system)");
             mirror.update(values(Map.of("Site.conf", "3"))); // renamed
             assertThat(Files.readString(folder.resolve("Site.conf"))).isEqualTo("3");
             mirror.update(values(Map.of()));

@@ -73,9 +73,9 @@ class ReviewedFilesTest {
     void a_dry_run_says_that_a_review_is_needed() {
         String folder = files.resolve("bank").toString();
         assertThat(done("import", "bank", folder, "--on-conflict", "overwrite", "--dry-run"))
-                .contains("~ bank/rate", "bank: needs a review", "nothing was changed");
+                .contains("~ bank/rate", "bank: requires a review", "nothing was changed");
         assertThat(done("apply", "-f", files.toString(), "--dry-run"))
-                .contains("+ anybody/a", "bank: needs a review")
+                .contains("+ anybody/a", "bank: requires a review")
                 .doesNotContain("anybody: needs");
         assertThat(done("apply", "-f", files.toString(), "--dry-run", "-o", "json"))
                 .containsPattern("\"reviewNeeded\" ?: ?false")
@@ -91,7 +91,7 @@ class ReviewedFilesTest {
     void no_namespace_changes_if_one_of_them_needs_a_review() {
         CliRun apply = run("apply", "-f", files.toString());
         assertThat(apply.exitCode()).isEqualTo(ExitCode.CONFLICT);
-        assertThat(apply.err()).contains("bank: needs a review", "nothing was changed");
+        assertThat(apply.err()).contains("bank: requires a review", "nothing was changed");
         assertThat(run("get", "anybody/a").exitCode()).isEqualTo(ExitCode.NOT_FOUND);
     }
 
@@ -104,6 +104,6 @@ class ReviewedFilesTest {
                 .contains("latchkey rollback vault --release 2 --override -m WHY --with-settings\n");
         done("rollback", "vault", "--release", "2", "--override", "-m", "WHY", "--with-settings");
         assertThat(done("get", "vault/rate")).isEqualTo("1\n");
-        assertThat(run("put", "vault/rate", "2").err()).contains("approved drafts only");
+        assertThat(run("put", "vault/rate", "2").err()).contains("requires review");
     }
 }

@@ -70,7 +70,7 @@ class SyncCommandTest {
             CliRun second = server.run("sync", "web", conf.toString(), "--once");
             assertThat(second.exitCode()).isEqualTo(ExitCode.FAILED);
             assertThat(second.err())
-                    .contains("another 'latchkey sync', process "
+                    .contains("in use by another 'latchkey sync' (process "
                             + ProcessHandle.current().pid() + " since ");
 
             Path two = Files.writeString(dir.resolve("site.conf"), "two");
@@ -112,7 +112,7 @@ class SyncCommandTest {
             server.done("put", "web/c", "2");
             CliRun refused = server.run(once);
             assertThat(refused.exitCode()).isEqualTo(ExitCode.FAILED);
-            assertThat(refused.err()).contains("the file c is there already", "--overwrite");
+            assertThat(refused.err()).contains("c already exists", "--overwrite");
             assertThat(Files.readString(conf.resolve("c"))).isEqualTo("of somebody else");
             assertThat(server.done("sync", "web", conf.toString(), "--once", "--overwrite"))
                     .isEqualTo("c\n");
@@ -126,7 +126,7 @@ class SyncCommandTest {
                     .isEqualTo(ExitCode.NOT_FOUND);
             server.done("put", "other/a", "1");
             assertThat(server.run("sync", "other", conf.toString(), "--once").err())
-                    .contains("is kept like web");
+                    .contains("is synchronized with web");
             server.done("put", "web/a", "3");
             for (String exec : List.of("exit 7", "exit 8", "exit 0", "exit 9")) {
                 int wanted = exec.equals("exit 9") ? 0 : exec.charAt(exec.length() - 1) - '0';
@@ -193,7 +193,7 @@ class SyncCommandTest {
             }
             background.shutdownNow();
             assertThat(sync.get().err())
-                    .contains("sign in", "the files stay as they are, and this tries again")
+                    .contains("sign in", "the files are unchanged, retrying")
                     .doesNotContainPattern("(?m)^(.+)\\n\\1$"); // the same is told once
         } finally {
             background.shutdownNow();
@@ -246,10 +246,10 @@ class SyncCommandTest {
                     again.done("put", "web/end", "v" + i);
                     line(runs);
                 }
-                assertThat(watch.get().err()).contains("the servers have other data than before");
+                assertThat(watch.get().err()).contains("the cluster's data was replaced");
             }
             background.shutdownNow();
-            assertThat(sync.get().err()).contains("the servers have other data than before");
+            assertThat(sync.get().err()).contains("the cluster's data was replaced");
         } finally {
             background.shutdownNow();
         }

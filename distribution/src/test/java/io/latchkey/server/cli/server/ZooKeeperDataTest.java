@@ -39,19 +39,19 @@ class ZooKeeperDataTest {
         assertThat(problem()).as("no data yet").isNull();
         make("log/version-2/log.1");
         assertThat(problem())
-                .startsWith(dir.resolve("log/version-2") + " has data of Apache ZooKeeper (files: 1)")
+                .startsWith(dir.resolve("log/version-2") + " contains Apache ZooKeeper data (files: 1)")
                 .contains("latchkey import zookeeper " + dir.resolve("data") + " --zookeeper-logs " + dir.resolve("log")
                         + " --data-dir " + dir.resolve("data") + " --data-log-dir " + dir.resolve("log"))
                 .contains("latchkey import zookeeper --live")
                 .contains("data.ignoreZooKeeper: true");
         make("data/version-2/snapshot.0");
-        assertThat(problem()).startsWith(dir.resolve("data/version-2") + " has data of Apache ZooKeeper (files: 2)");
+        assertThat(problem()).startsWith(dir.resolve("data/version-2") + " contains Apache ZooKeeper data (files: 2)");
     }
 
     @Test
     void an_import_that_did_not_end_is_not_taken_for_an_empty_directory() throws IOException {
         Files.createDirectories(dir.resolve("data/importing"));
-        assertThat(problem()).contains("an import or a restore into " + dir.resolve("data") + " did not end");
+        assertThat(problem()).contains("an import or restore into " + dir.resolve("data") + " was interrupted");
         Files.createDirectories(dir.resolve("log/journal"));
         assertThat(problem()).isNull();
     }
@@ -86,7 +86,7 @@ class ZooKeeperDataTest {
         }
         assertThat(said.toString())
                 .startsWith("latchkey server: " + dir.resolve("data/version-2")
-                        + " has data of Apache ZooKeeper (files: 1)");
+                        + " contains Apache ZooKeeper data (files: 1)");
         assertThat(dir.resolve("data/journal")).doesNotExist();
     }
 }
