@@ -28,7 +28,7 @@ start_service() {
     chroot "$copy" env -C "$(of_unit WorkingDirectory)" setpriv --reuid "$(of_unit User)" --regid "$(of_unit User)" --clear-groups \
     $(of_unit ExecStart) >>"$log" 2>&1 &
   service=$!
-  until grep -q 'is open for clients' "$log"; do
+  until grep -q 'is accepting clients' "$log"; do
     kill -0 "$service" 2>/dev/null || { service= && cat "$log" && exit 1; }
     sleep 0.1
   done

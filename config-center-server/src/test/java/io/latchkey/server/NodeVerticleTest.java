@@ -111,6 +111,23 @@ class NodeVerticleTest {
     }
 
     @Test
+    void a_port_in_use_is_detected_before_the_engine_starts() throws Exception {
+        try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            Map<Setting<?>, String> port = Map.of(Settings.CLIENT_PORT, Integer.toString(taken.getLocalPort()));
+            NodeVerticle server = new NodeVerticle(config(1, port), Throwable::printStackTrace);
+            Vertx vertx = Vertx.vertx();
+            try {
+                assertThatThrownBy(
+                                () -> Waiting.get(vertx.deployVerticle(server).toCompletionStage()))
+                        .hasMessageContaining("already in use");
+                assertThat(server.engine()).isNull();
+            } finally {
+                Waiting.get(vertx.close().toCompletionStage());
+            }
+        }
+    }
+
+    @Test
     void a_taken_client_port_is_named_with_its_flag_and_nothing_stays_behind() throws Exception {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             String port = Integer.toString(taken.getLocalPort());

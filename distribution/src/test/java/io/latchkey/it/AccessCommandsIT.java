@@ -341,7 +341,7 @@ class AccessCommandsIT {
                 .startsWith("4 ")
                 .contains("latchkey users set ben");
         assertThat(ann("users", "set", "ben", "--disable")).startsWith("0 ");
-        assertThat(ann("users", "set", "ben", "--role", "viewer")).contains("is viewer and is disabled");
+        assertThat(ann("users", "set", "ben", "--role", "viewer")).contains("with roles: viewer, disabled");
         assertThat(ann("users", "remove", "ben")).startsWith("0 ");
         assertThat(ann("users", "list")).startsWith("0 ").contains("ann").doesNotContain("ben");
     }

@@ -147,7 +147,7 @@ class ArchiveIT {
     @Test
     void it_runs_dev_whose_data_is_at_home_since_it_may_not_be_here() throws Exception {
         try (Program dev = latchkey("dev", "--client-port", Ports.free(), "--http-port", Ports.free())) {
-            dev.awaitSaid("Ctrl-C stops it");
+            dev.awaitSaid("Ctrl-C stops the server");
             assertThat(dev.said()).contains(program() + " put app/greeting hello");
             if (!isRoot() && Files.isWritable(Path.of("/"))) {
                 return; // the same user, who may

@@ -45,7 +45,7 @@ class FencingSamplesIT {
     void a_frozen_holder_that_lost_its_lock_is_refused_by_the_database() throws Exception {
         try (Program sample = sample("fence", "fence", "--session", "8")) {
             sample.awaitSaid("worker-1 has checked that it holds the lock");
-            sample.awaitSaid("Ben has written");
+            sample.awaitSaid("worker-2 has written");
             sample.awaitSaid("worker-1 was rejected");
             sample.awaitSaid("the balance is 70, last written by worker-2");
             assertThat(sample.awaitEnd()).isZero();

@@ -57,6 +57,13 @@ class HoldingCommandsIT {
     }
 
     @Test
+    void a_clamped_session_timeout_is_reported() throws Exception {
+        Ended run = shell.run("lock", "it/clamped", "--session", "59m", "--", "true");
+        assertThat(run.exitCode()).isZero();
+        assertThat(run.said()).contains("--session 59m is outside the range that the server allows");
+    }
+
+    @Test
     void lock_ends_the_command_when_the_lock_is_lost() throws Exception {
         try (Program holder = shell.begin(
                 "lock", "it/lost", "--session", "3s", "--", "sh", "-c", "echo held; " + Shell.UNTIL_ENDED)) {
@@ -149,7 +156,7 @@ class HoldingCommandsIT {
             assertThat(shell.here("lock", "it/other", "--and", "it/shared", "--try", "--", "true"))
                     .satisfies(ended -> {
                         assertThat(ended.exitCode()).isEqualTo(6);
-                        assertThat(ended.said()).contains("somebody else holds one of the locks it/other, it/shared");
+                        assertThat(ended.said()).contains("another client holds one of the locks it/other, it/shared");
                     });
         }
         String script = "echo $LATCHKEY_LOCK = $LATCHKEY_FENCING_TOKEN";

@@ -160,7 +160,7 @@ class SamplesIT {
             waiter.awaitSaid("waiting for 2 (count set by this process)");
             try (Program done = sample("done", "latch", "done")) {
                 assertThat(done.awaitEnd()).isZero();
-                assertThat(done.said()).contains("counted; 1 to go");
+                assertThat(done.said()).contains("counted down; 1 remaining");
             }
             assertThat(waiter.said()).doesNotContain("OPEN");
             assertThat(client.latch("samples/ready").countDown()).isZero();
@@ -218,7 +218,7 @@ class SamplesIT {
     void a_change_of_configuration_arrives() throws Exception {
         try (Program sample = sample("config", "config");
                 ConfigClient config = ConfigClient.sharing(client)) {
-            sample.awaitSaid("following samples");
+            sample.awaitSaid("watching samples");
             Waiting.get(config.publish("samples/greetings.per.minute", "12"));
             sample.awaitSaid("* greetings.per.minute = 12");
             sample.awaitSaid("as a number: 6 -> 12");

@@ -50,7 +50,7 @@ class SamplesWithoutServerIT {
         multi.awaitSaid("LOST: SESSION_EXPIRED");
         shift.awaitSaid("LOST: SESSION_EXPIRED");
         worker.awaitSaid("no server is reachable");
-        member.awaitSaid("I am REJOINING");
+        member.awaitSaid("state: REJOINING");
         assertThat(writer.awaitEnd()).isEqualTo(1);
         assertThat(multi.awaitEnd()).isEqualTo(1);
         assertThat(shift.awaitEnd()).isEqualTo(1);
@@ -58,7 +58,7 @@ class SamplesWithoutServerIT {
         int worked = said(worker, "step ").size();
 
         cluster.start(1);
-        member.awaitSaid("I am JOINED");
+        member.awaitSaid("state: JOINED");
         Waiting.until(
                 "it draws again",
                 counter::said,

@@ -222,7 +222,7 @@ class ProviderHabitsTest {
         String state = there.visit(begun.address()).get("state");
         assertThat(provider.declined(begun.cookie(), state, "invalid_scope", "Invalid scopes: a", NOW_MS))
                 .hasMessage(
-                        "the provider says: invalid_scope: Invalid scopes: a; http.oidcScopes sets what it is asked for")
+                        "the identity provider returned an error: invalid_scope: Invalid scopes: a; check http.oidcScopes")
                 .returns(Refused.Kind.SET_UP_WRONGLY, Refused::kind);
         assertThat(provider.declined(begun.cookie(), "of-a-stranger", "x", "call this number", NOW_MS))
                 .hasMessageNotContaining("number")

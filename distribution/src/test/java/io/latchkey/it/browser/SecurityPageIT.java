@@ -28,8 +28,8 @@ class SecurityPageIT {
     private static final int SERVERS = 3;
     private static final Pattern BLOCK = Pattern.compile("(?ms)^```(sh|yaml)\\n(.*?)^```$");
     /** A question ends the text, since the program waits. */
-    private static final Pattern QUESTION =
-            Pattern.compile("(?:^|\\n)(New password of \\w+|The same again|Password of \\w+|Your name at \\S+): $");
+    private static final Pattern QUESTION = Pattern.compile(
+            "(?:^|\\n)(New password for \\w+|Repeat the password|Password for \\w+|User name for \\S+): $");
 
     @TempDir
     Path dir;
@@ -77,7 +77,7 @@ class SecurityPageIT {
                 said.append((char) next);
                 Matcher question = QUESTION.matcher(said);
                 if (next == ' ' && question.find()) {
-                    in.write((question.group(1).startsWith("Your name") ? "ann" : PASSWORD) + "\n");
+                    in.write((question.group(1).startsWith("User name") ? "ann" : PASSWORD) + "\n");
                     in.flush();
                 }
             }

@@ -117,7 +117,7 @@ class CliPartsTest {
         "orders/a/, has an extra slash; use orders/a",
         "orders/🎉, emoji and other characters above U+FFFF are not allowed",
         "🎉/a, emoji and other characters above U+FFFF are not allowed",
-        "orders/../a, has no part that is . or .."
+        "orders/../a, must not contain a . or .. segment"
     })
     void what_is_no_key_is_told_before_anybody_is_asked(String text, String why) {
         assertThatThrownBy(() -> KeyName.parse(text))

@@ -164,7 +164,7 @@ class InspectTest {
         assertThat(table.exitCode()).as(table.err()).isZero();
         assertThat(table.out())
                 .contains("segment-00100001.sealed", "segment-00100002.cq4", "snapshot-0000000100000003", "1:3")
-                .contains("history: 3 transactions since the ensemble began, up to 1:3")
+                .contains("history: 3 transactions since the cluster was created, up to 1:3")
                 .contains("epochs: accepted 1, current 1; disk label 0");
         JsonObject json = new JsonObject(
                 run("inspect", "list", data.toString(), "-o", "json").out());
@@ -177,7 +177,7 @@ class InspectTest {
     void verify_replays_everything() {
         CliRun sound = run("inspect", "verify", data.toString());
         assertThat(sound.exitCode()).as(sound.out()).isZero();
-        assertThat(sound.out()).startsWith("sound: no damage found; 3 transactions replayed, up to 1:3, ");
+        assertThat(sound.out()).startsWith("OK: no corruption found; 3 transactions replayed, up to 1:3, ");
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.latchkey.server.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.latchkey.client.testing.Ports;
 import io.latchkey.server.ProcessContext;
 import io.latchkey.server.cli.command.ExitCode;
 import io.latchkey.server.settings.Setting;
@@ -155,25 +156,25 @@ class LatchkeyCommandTest {
 
     @ParameterizedTest
     @CsvSource({
-        "servr, latchkey: there is no command 'servr'; did you mean \"server\"?",
-        "server --client-prot 1, latchkey server: there is no option --client-prot; did you mean \"--client-port\"?",
+        "servr, latchkey: unknown command 'servr'; did you mean \"server\"?",
+        "server --client-prot 1, latchkey server: unknown option --client-prot; did you mean \"--client-port\"?",
         "get a/b c, latchkey get: unexpected argument 'c'",
         "get, latchkey get: Missing required parameter: 'KEY'",
-        "leader transfr, latchkey leader: there is no command 'transfr'; did you mean \"transfer\"?",
+        "leader transfr, latchkey leader: unknown command 'transfr'; did you mean \"transfer\"?",
         "history a/b --file f, latchkey history: --file requires --version N",
-        "history a/b --diff 1, latchkey history: --diff needs 2 values: --diff N N",
-        "server --port 1, 'latchkey server: there is no option --port; there is --client-port, --client-tls-port'",
-        "get a/b -z, latchkey get: there is no option -z",
+        "history a/b --diff 1, latchkey history: --diff requires 2 values: --diff N N",
+        "server --port 1, 'latchkey server: unknown option --port; did you mean --client-port, --client-tls-port'",
+        "get a/b -z, latchkey get: unknown option -z",
         "put a/b c d, latchkey put: unexpected argument 'd'; quote a value that contains spaces",
-        "lock a ls --al, 'latchkey lock: there is no option --al; if it belongs to the command that is to run, write --'",
-        "get a/b --version 1, 'latchkey get: there is no option --version; an old version: latchkey history KEY'",
-        "roles set a --rule b, 'latchkey roles set: there is no option --rule; rules follow the name: latchkey roles'",
-        "leader transfer 2, latchkey leader transfer: unexpected argument '2'; the server that is to lead: --to ID",
-        "inspect show /data, latchkey inspect show: Missing required parameter: 'DIR'; the zxid of a transaction comes",
+        "lock a ls --al, 'latchkey lock: unknown option --al; to pass it to COMMAND, write --'",
+        "get a/b --version 1, 'latchkey get: unknown option --version; to read an old version, use: latchkey history KEY'",
+        "roles set a --rule b, 'latchkey roles set: unknown option --rule; rules follow the role name: latchkey roles'",
+        "leader transfer 2, latchkey leader transfer: unexpected argument '2'; specify the new leader with --to ID",
+        "inspect show /data, latchkey inspect show: Missing required parameter: 'DIR'; the zxid comes",
         "ls -o yaml, latchkey ls: --output: must be one of table",
         "dev --clients-of nacso, latchkey dev: --clients-of: must be one of spring-cloud-config",
-        "rollback a/b last, latchkey rollback: VERSION: 'last' is not a whole number",
-        "put a/b c --if-version v3, latchkey put: --if-version: 'v3' is not a whole number"
+        "rollback a/b last, latchkey rollback: VERSION: 'last' is not an integer",
+        "put a/b c --if-version v3, latchkey put: --if-version: 'v3' is not an integer"
     })
     void what_is_wrong_is_said_last_with_what_is_near(String line, String last) {
         CliRun run = run(line.split(" "));
@@ -186,9 +187,9 @@ class LatchkeyCommandTest {
 
     @ParameterizedTest
     @CsvSource({
-        "server --peers-secert=hunter2, there is no option --peers-secert; did you mean",
-        "ls --api https://ann:hunter2@, https://' is no URL of an HTTP API",
-        "ls --api ann:hunter2@localhost:x, localhost:x' is no URL of an HTTP API"
+        "server --peers-secert=hunter2, unknown option --peers-secert; did you mean",
+        "ls --api https://ann:hunter2@, https://'; expected a URL",
+        "ls --api ann:hunter2@localhost:x, localhost:x'; expected a URL"
     })
     void a_password_that_was_typed_is_not_repeated(String line, String said) {
         assertThat(run(line.split(" ")).err()).contains(said).doesNotContain("hunter2");
@@ -199,7 +200,8 @@ class LatchkeyCommandTest {
     void a_wrong_value_from_the_environment_is_named_as_such() {
         Map<String, String> environment = Map.of("LATCHKEY_OUTPUT", "yaml");
         assertThat(run(environment, "ls").err())
-                .contains("latchkey ls: LATCHKEY_OUTPUT in the environment: must be one of table, json, not 'yaml'");
+                .contains(
+                        "latchkey ls: environment variable LATCHKEY_OUTPUT: must be one of table, json, but is 'yaml'");
         assertThat(run(environment, "ls", "-oxml").err()).contains("latchkey ls: --output: must be one of");
     }
 
@@ -230,6 +232,49 @@ class LatchkeyCommandTest {
                 .contains("  port: 3  # environment: LATCHKEY_HTTP_PORT in the environment\n");
         assertThat(run("config", "--config", file.toString()).out())
                 .isEqualTo("the configuration of server 1 is valid\n");
+    }
+
+    @Test
+    void config_rejects_a_missing_or_invalid_certificate_file() throws Exception {
+        Path certificate = dir.resolve("server.crt");
+        Path file = Files.writeString(dir.resolve("a.yaml"), "http: {tlsCertificate: '" + certificate + "'}\n");
+        CliRun missing = run("config", "--config", file.toString());
+        assertThat(missing.exitCode()).isEqualTo(ExitCode.USAGE);
+        assertThat(missing.err()).contains("the HTTP port", certificate.toString());
+
+        Files.writeString(certificate, "not a certificate");
+        assertThat(run("config", "--config", file.toString()).exitCode()).isEqualTo(ExitCode.USAGE);
+    }
+
+    @Test
+    void the_top_level_help_groups_one_line_summaries() {
+        assertThat(run("--help").out())
+                .containsSubsequence(
+                        "Configuration commands:",
+                        "  put ",
+                        "Lock commands:",
+                        "  elect ",
+                        "Cluster commands:",
+                        "  status ",
+                        "Security commands:",
+                        "  users ",
+                        "Data commands:",
+                        "  backup ")
+                .doesNotContain("LATCHKEY_FENCING_TOKEN");
+    }
+
+    @Test
+    void a_commands_own_options_precede_the_connection_options() {
+        String[] sections = run("lock", "--help").out().split("Connection options:");
+        assertThat(sections[0]).containsPattern("(?m)^ {6}--try ").doesNotContainPattern("(?m)^ {6}--ca=");
+        assertThat(sections[1]).contains("--ca=FILE", "--server=");
+    }
+
+    @Test
+    void a_short_lock_timeout_also_limits_connecting() throws Exception {
+        CliRun run = run("lock", "a", "--server", "127.0.0.1:" + Ports.free(), "--timeout", "1500ms", "--", "true");
+        assertThat(run.exitCode()).isEqualTo(ExitCode.UNAVAILABLE);
+        assertThat(run.err()).contains("within 1500 ms");
     }
 
     @ParameterizedTest

@@ -96,7 +96,7 @@ class PutValueTest {
                 "", "put", "--api", "http://127.0.0.1:" + server.getAddress().getPort(), "orders/pool.max=30");
         assertThat(run.exitCode()).isEqualTo(ExitCode.USAGE);
         assertThat(run.err())
-                .endsWith("nothing was changed. To set orders/pool.max write: latchkey put orders/pool.max 30\n");
+                .endsWith("nothing was changed. To set orders/pool.max, run: latchkey put orders/pool.max 30\n");
         assertThat(published).isEmpty();
     }
 

@@ -19,7 +19,7 @@ import picocli.CommandLine;
 class SeenVersionsOfCommandsTest {
     private static final String READS = """
             access explain, access status, audit, backup, completion, config, delivery, diff, drafts diff, drafts list, encrypt, export,
-            export zookeeper, get, gray list, history, inspect diff, inspect list, inspect show, inspect verify, locks, ls,
+            export zookeeper, get, gray list, history, inspect diff, inspect list, inspect show, inspect verify, locks, ls, memory,
             release, releases, roles list, search, status, sync, tokens list, users list, watch
             """;
 
@@ -51,6 +51,7 @@ class SeenVersionsOfCommandsTest {
             tokens revoke: none, since a token never changes
             access close: none, since the port is to be shut whatever it allows
             access open: none, since it says what it will allow
+            memory free: none, since it purges history only
             members add: none, since it changes only those that it names
             members remove: the version of the members that it has read
             members set: none, since it names all of them

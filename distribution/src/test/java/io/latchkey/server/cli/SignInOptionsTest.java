@@ -96,14 +96,14 @@ class SignInOptionsTest {
         assertThat(sent).as("as Windows saves it").last().isEqualTo(sent.get(2));
         CliRun both = run("ls", "--user", "ann", "--token-file", "x");
         assertThat(both.exitCode()).isEqualTo(ExitCode.USAGE);
-        assertThat(both.err()).contains("not both");
+        assertThat(both.err()).contains("cannot be combined");
     }
 
     @Test
     void a_password_within_the_address_of_a_node_is_in_no_message() {
         answer = "no JSON";
         CliRun run = run("ls", "--api", "http://ann:hunter2@" + api.getAuthority());
-        assertThat(run.err()).contains(api + "/api/v1", "is not valid JSON").doesNotContain("hunter2");
+        assertThat(run.err()).contains(api + "/api/v1", "is not JSON").doesNotContain("hunter2");
     }
 
     @Test
@@ -153,7 +153,8 @@ class SignInOptionsTest {
     @Test
     void a_file_that_is_not_there_is_one_plain_line() throws IOException {
         Path none = dir.resolve("none");
-        assertThat(run("ls", "--ca", none.toString()).err()).isEqualTo("latchkey ls: there is no file " + none + "\n");
+        assertThat(run("ls", "--ca", none.toString()).err())
+                .isEqualTo("latchkey ls: file " + none + " does not exist\n");
         assertThat(run("ls", "--token-file", none.toString()).err())
                 .isEqualTo("latchkey ls: cannot read the token from " + none + ": file not found\n");
         assertThat(run("ls", "--token-file", file("other", "x".repeat(10_000))).err())
@@ -179,7 +180,7 @@ class SignInOptionsTest {
         answer = "{\"id\": \"abc\", \"token\": \"lk_abc_secret\", \"expiresMs\": null}";
         CliRun run = run("tokens", "create", "app", "--role", "service");
         assertThat(run.out()).isEqualTo("lk_abc_secret\n");
-        assertThat(run.err()).contains("abc of app", "never").doesNotContain("secret");
+        assertThat(run.err()).contains("abc for app", "never").doesNotContain("secret");
         assertThat(run("tokens", "revoke", "lk_abc_secret").exitCode()).isEqualTo(ExitCode.USAGE);
     }
 }

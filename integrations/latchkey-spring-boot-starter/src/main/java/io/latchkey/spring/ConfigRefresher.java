@@ -158,7 +158,7 @@ final class ConfigRefresher implements AutoCloseable {
                 return;
             }
             switch (status.kind()) {
-                case REFUSED -> LOG.warn("{} is refused: {}", key, status.reason());
+                case REFUSED -> LOG.warn("{} was rejected: {}", key, status.reason());
                 case UNCONFIRMED -> LOG.warn("{} is unconfirmed: {}", key, status.reason());
                 case RESTART -> LOG.warn("{} {}", key, status.reason());
                 case OVERRIDDEN -> LOG.info("{} is {}", key, status.reason());

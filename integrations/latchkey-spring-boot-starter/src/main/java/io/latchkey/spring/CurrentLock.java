@@ -35,7 +35,7 @@ public final class CurrentLock {
     public LockLease lease() {
         Deque<HeldLock> mine = calls.get();
         if (mine == null) {
-            throw new IllegalStateException("no @Locked method runs on this thread");
+            throw new IllegalStateException("no @Locked method is running on this thread");
         }
         return mine.getFirst().lease();
     }

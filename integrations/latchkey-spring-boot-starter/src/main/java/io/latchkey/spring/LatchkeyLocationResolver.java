@@ -26,7 +26,7 @@ final class LatchkeyLocationResolver implements ConfigDataLocationResolver<Latch
         String prefix = location.getNonPrefixedValue(PREFIX);
         if (prefix.isBlank()) {
             throw new IllegalArgumentException(
-                    "spring.config.import=" + location + " wants a namespace, like " + PREFIX + "orders");
+                    "spring.config.import=" + location + " must specify a namespace, for example " + PREFIX + "orders");
         }
         if (isTooEarly(context) && waiting.add(location)) {
             return List.of(); // Spring Boot asks again when it has read all files

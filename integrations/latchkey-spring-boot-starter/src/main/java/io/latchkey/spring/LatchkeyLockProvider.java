@@ -25,12 +25,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The locks that ShedLock asks for, with a fencing token for the task. Any thread.
+ * A ShedLock {@code LockProvider} that also gives each task a fencing token. Thread-safe.
  *
- * <p>Each of these locks consists of two parts. A lock of Latchkey gives the token, and shows who is at work. A time on
- * the servers says until when the task is taken, and it stays even if the application dies. So the lock is kept for
- * {@code lockAtLeastFor}, and for {@code lockAtMostFor} if the application dies in its task or loses its connection.
- * Times are measured by the clock of the servers, so the clocks of applications may differ.
+ * <p>Each ShedLock lock has two parts: a Latchkey lock, which provides the token and shows the holder, and a deadline
+ * stored on the servers, which survives an application crash. The task therefore stays locked for {@code
+ * lockAtLeastFor}, or for {@code lockAtMostFor} if the application crashes or is disconnected while it runs. Deadlines
+ * use the servers' clock, so application clocks do not have to be synchronized.
  */
 public final class LatchkeyLockProvider implements ExtensibleLockProvider {
     private final Supplier<LockClient> client;
@@ -39,34 +39,42 @@ public final class LatchkeyLockProvider implements ExtensibleLockProvider {
     private final Map<Thread, ShedLock.Grant> latest = new ConcurrentHashMap<>();
 
     /**
-     * Uses a client that the caller owns and closes.
+     * Creates a provider with a client that the caller owns and closes.
      *
-     * @param prefix goes before the names of the locks, like {@code orders/tasks}
+     * @param prefix the prefix of the lock names, such as {@code orders/tasks}
      */
     public LatchkeyLockProvider(LockClient client, String prefix) {
         this(() -> client, prefix);
     }
 
-    /** @param client called when a lock is first used */
+    /**
+     * Creates a provider that connects lazily.
+     *
+     * @param client is invoked when a lock is first used
+     */
     LatchkeyLockProvider(Supplier<LockClient> client, String prefix) {
         this.client = client;
         this.prefix = prefix;
     }
 
     /**
-     * The token of the task that runs on this thread, for a store that refuses tokens of former holders.
+     * Returns the fencing token of the task that is running on the current thread.
      *
-     * @throws IllegalStateException if no task runs on this thread
+     * @throws IllegalStateException if no task is running on this thread
      */
     public FencingToken token() {
         ShedLock.Grant grant = latest.get(Thread.currentThread());
         if (grant == null) {
-            throw new IllegalStateException("no task that holds a lock of ShedLock runs on this thread");
+            throw new IllegalStateException("no ShedLock task is running on this thread");
         }
         return grant.token();
     }
 
-    /** @throws LatchkeyException when no server answers */
+    /**
+     * Acquires the lock of a task without waiting.
+     *
+     * @throws LatchkeyException if no server responds
+     */
     @Override
     public Optional<SimpleLock> lock(LockConfiguration task) {
         LockClient connected = client.get();
@@ -79,7 +87,7 @@ public final class LatchkeyLockProvider implements ExtensibleLockProvider {
             return lease.isEmpty() ? Optional.empty() : take(task, connected, name, lease.get());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new LockException("interrupted while asking for the lock " + name, e);
+            throw new LockException("interrupted while acquiring lock " + name, e);
         }
     }
 
@@ -145,7 +153,7 @@ public final class LatchkeyLockProvider implements ExtensibleLockProvider {
             this.onEnd = onEnd;
         }
 
-        /** Gives the lock back. The task is done, so a problem with the servers is only logged. */
+        /** Releases the lock. The task has finished, so failures are only logged. */
         @Override
         protected void doUnlock() {
             end(); // first, so that others can get the lock as soon as the time is written
@@ -153,7 +161,7 @@ public final class LatchkeyLockProvider implements ExtensibleLockProvider {
                 time.release(lockConfiguration.getLockAtLeastFor());
             } catch (LatchkeyException e) {
                 LOG.warn(
-                        "The lock of task {} can't be given back and stays taken for its lockAtMostFor, {}: {}",
+                        "Cannot release the lock of task {}; it stays locked for lockAtMostFor ({}): {}",
                         lockConfiguration.getName(),
                         lockConfiguration.getLockAtMostFor(),
                         e.getMessage());
@@ -166,10 +174,7 @@ public final class LatchkeyLockProvider implements ExtensibleLockProvider {
             onEnd.run();
         }
 
-        /**
-         * Extends the lock. If that is not possible, somebody else may have the lock by now, so this one ends and is
-         * not unlocked later.
-         */
+        /** Extends the lock. On failure, another instance may hold it, so this lock ends and is not unlocked later. */
         @Override
         protected Optional<SimpleLock> doExtend(LockConfiguration next) {
             Optional<TakenUntil> extended = time.extended(next.getLockAtMostFor());

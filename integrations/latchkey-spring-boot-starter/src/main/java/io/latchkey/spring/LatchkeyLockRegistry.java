@@ -171,7 +171,7 @@ public final class LatchkeyLockRegistry implements RenewableLockRegistry {
 
         @Override
         public Condition newCondition() {
-            throw new UnsupportedOperationException("a distributed lock has no conditions");
+            throw new UnsupportedOperationException("distributed locks do not support conditions");
         }
 
         @Override

@@ -12,22 +12,22 @@ import org.springframework.boot.context.properties.bind.ConstructorBinding;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * How the application reaches the servers.
+ * The {@code latchkey.*} configuration properties.
  *
- * @param servers        {@code host:port[,host:port...]}
- * @param token          signs in with a token; null for none
- * @param user           signs in as a user; null for none
- * @param password       of the user
- * @param tls            whether and how connections are encrypted
- * @param sessionTimeout how long the servers keep a silent application's locks
- * @param connectTimeout how long to look for a server
- * @param requestTimeout how long a request waits for a connection
- * @param owner          what others see of the application as a holder of locks; null for {@code pid@host}
- * @param labels         what tells this instance from others, for those who look whether a change has arrived
- * @param elections      in which the application takes part; see {@link Elected}
- * @param snapshotDir    where imported namespaces are kept for starts without a server; null for nowhere
- * @param failoverFile   a file with values that count whatever the servers say; null for none
- * @param cipher         by which encrypted values are decrypted
+ * @param servers the connect string, {@code host:port[,host:port...]}
+ * @param token the access token, or null for none
+ * @param user the user name, or null for none
+ * @param password the user's password
+ * @param tls the TLS settings
+ * @param sessionTimeout the time without a heartbeat after which the servers release the application's locks
+ * @param connectTimeout the timeout for establishing the first session
+ * @param requestTimeout the maximum time that a request waits for a connection
+ * @param owner the description of this instance as a lock holder, or null for {@code pid@host}
+ * @param labels the labels of this instance, for gray releases and delivery status
+ * @param elections the elections to join; see {@link Elected}
+ * @param snapshotDir the directory for local snapshots of imported namespaces, or null to disable them
+ * @param failoverFile a file whose values override published configuration, or null for none
+ * @param cipher the keys for decrypting values
  */
 @ConfigurationProperties(LatchkeyProperties.PREFIX)
 public record LatchkeyProperties(
@@ -47,14 +47,14 @@ public record LatchkeyProperties(
         @DefaultValue Cipher cipher) {
     static final String PREFIX = "latchkey";
 
-    /** The one that Spring Boot takes. */
+    /** The constructor that Spring Boot binds. */
     @ConstructorBinding
     public LatchkeyProperties {}
 
     /**
-     * Without labels, kept values and keys.
+     * Creates properties without labels, snapshots, failover file or cipher.
      *
-     * @deprecated gets no new properties: bind them, or give all
+     * @deprecated does not support newer properties; bind the properties, or use the canonical constructor
      */
     @Deprecated
     @SuppressWarnings("InlineMeSuggester") // that would take a library along
@@ -87,37 +87,38 @@ public record LatchkeyProperties(
     }
 
     /**
-     * Encryption.
+     * TLS settings.
      *
-     * @param enabled   encrypts, and trusts the authorities that the Java platform trusts
-     * @param authority a file with certificates in PEM: encrypts, and trusts only these authorities; null for none
+     * @param enabled whether to use TLS and verify servers against the JVM truststore
+     * @param authority a PEM file with CA certificates, which enables TLS and replaces the JVM truststore, or null for
+     *     none
      */
     public record Tls(boolean enabled, @Nullable String authority) {}
 
     /**
-     * Keys for values that begin with {@code {cipher}}. Without any these are left as they are.
+     * Keys for values that start with {@code {cipher}}. Without a key, these values stay encrypted.
      *
-     * @param key     in Base64, several with spaces; null for none
-     * @param keyFile a file with such keys; null for none
+     * @param key Base64 keys separated by spaces, or null for none
+     * @param keyFile a file with such keys, or null for none
      */
     public record Cipher(@Nullable String key, @Nullable String keyFile) {
-        /** Leaves out the key. */
+        /** Returns a description that omits the key. */
         @Override
         public String toString() {
             return "latchkey.cipher.key-file=" + keyFile;
         }
     }
 
-    /** The options for a client that says nothing of its application. */
+    /** Returns the client options without an application name. */
     ClientOptions clientOptions() {
         return clientOptions(null);
     }
 
     /**
-     * The options for the client.
+     * Returns the client options.
      *
-     * @param application its name for people; null if it has none
-     * @throws IllegalArgumentException when a property is wrong, or two contradict each other
+     * @param application the application name shown in delivery status, or null for none
+     * @throws IllegalArgumentException if a property is invalid or conflicts with another
      */
     ClientOptions clientOptions(@Nullable String application) {
         ClientOptions.Builder options = ClientOptions.builder(servers)
@@ -150,7 +151,7 @@ public record LatchkeyProperties(
     private void decrypt(ClientOptions.Builder options) {
         if (cipher.key() != null && cipher.keyFile() != null) {
             throw new IllegalArgumentException(
-                    "latchkey.cipher.key and latchkey.cipher.key-file are both set; keep one of them");
+                    "latchkey.cipher.key and latchkey.cipher.key-file are mutually exclusive");
         }
         if (cipher.key() != null) {
             options.cipher(AesCipher.of(cipher.key()));
@@ -161,11 +162,10 @@ public record LatchkeyProperties(
 
     private void signIn(ClientOptions.Builder options) {
         if (token != null && user != null) {
-            throw new IllegalArgumentException("latchkey.token and latchkey.user are both set; keep one of them");
+            throw new IllegalArgumentException("latchkey.token and latchkey.user are mutually exclusive");
         }
         if ((user == null) != (password == null)) {
-            throw new IllegalArgumentException(
-                    "latchkey.user and latchkey.password go together; one of them is missing");
+            throw new IllegalArgumentException("latchkey.user and latchkey.password must be set together");
         }
         if (token != null) {
             options.token(token);
@@ -174,7 +174,7 @@ public record LatchkeyProperties(
         }
     }
 
-    /** Leaves out the secrets. */
+    /** Returns a description that omits the secrets. */
     @Override
     public String toString() {
         return "latchkey.servers=" + servers;

@@ -52,7 +52,8 @@ final class LazyClient<C> implements AutoCloseable {
         lock.lock();
         try {
             if (closed) {
-                return CompletableFuture.failedFuture(new ServiceUnavailableException("the application is closing"));
+                return CompletableFuture.failedFuture(
+                        new ServiceUnavailableException("the application is shutting down"));
             }
             CompletableFuture<C> last = attempt;
             if (last == null || last.isCompletedExceptionally()) {
@@ -80,7 +81,7 @@ final class LazyClient<C> implements AutoCloseable {
             if (e.getCause() instanceof ServiceUnavailableException known) {
                 throw known;
             }
-            throw new IllegalStateException("can't connect: " + e.getCause(), e);
+            throw new IllegalStateException("cannot connect: " + e.getCause(), e);
         }
     }
 

@@ -10,8 +10,8 @@ import org.springframework.core.env.Environment;
 import org.springframework.integration.support.locks.LockRegistry;
 
 /**
- * Locks for Spring Integration and for ShedLock, where the application has these. Their names begin with the name of
- * the application, since other applications may have tasks with the same names.
+ * Configures locks for Spring Integration and ShedLock if they are on the classpath. Lock names are prefixed with the
+ * application name, because other applications may have tasks with the same names.
  */
 @AutoConfiguration(after = LatchkeyAutoConfiguration.class)
 public class LocksAutoConfiguration {

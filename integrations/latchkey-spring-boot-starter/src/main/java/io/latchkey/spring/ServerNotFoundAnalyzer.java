@@ -10,10 +10,9 @@ final class ServerNotFoundAnalyzer extends AbstractFailureAnalyzer<ServiceUnavai
     protected FailureAnalysis analyze(Throwable rootFailure, ServiceUnavailableException cause) {
         return new FailureAnalysis(
                 "Latchkey: " + cause.getMessage(),
-                "Start the server, or set latchkey.servers to where it is. If it refuses the sign-in, look at"
-                        + " latchkey.token, or latchkey.user and latchkey.password. With"
-                        + " spring.config.import=optional:latchkey:NAMESPACE the application starts without it;"
-                        + " a bean that needs a client only later asks for an ObjectProvider of it.",
+                "Start the server, or set latchkey.servers to its address. If authentication fails, check"
+                        + " latchkey.token, or latchkey.user and latchkey.password. To start without a server, use"
+                        + " spring.config.import=optional:latchkey:NAMESPACE, and inject clients with an ObjectProvider.",
                 cause);
     }
 }

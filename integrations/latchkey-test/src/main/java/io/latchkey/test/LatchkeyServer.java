@@ -23,9 +23,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>{@code
  * try (LatchkeyServer server = LatchkeyServer.started()) {
- *     LockClient alice = server.lockClient("alice");
+ *     LockClient worker = server.lockClient("worker");
  *     ...
- *     server.expireSession(alice);
+ *     server.expireSession(worker);
  * }
  * }</pre>
  *

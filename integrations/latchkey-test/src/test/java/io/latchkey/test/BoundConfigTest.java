@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A record that follows the keys of a namespace as a whole. */
-@LatchkeyTest(sessionTimeoutMillis = 6_000)
+@LatchkeyTest(sessionTimeoutMillis = 30_000)
 class BoundConfigTest {
     private static final HttpClient HTTP = HttpClient.newHttpClient();
 
@@ -92,7 +92,7 @@ class BoundConfigTest {
         try (ConfigView empty = service.view("empty").ready(Waiting.DEADLINE)) {
             assertThatThrownBy(() -> empty.bind("db", Required.class))
                     .isInstanceOf(ConfigFormatException.class)
-                    .hasMessage("no Required can be made of empty/db: db.url is missing, and has no default");
+                    .hasMessage("cannot bind empty/db to Required: db.url is missing and has no default");
         }
     }
 

@@ -69,7 +69,7 @@ class LatchkeyServerTest {
     void what_is_wrong_is_said() {
         assertThatThrownBy(() -> LatchkeyServer.builder().servers(2).start())
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("must be 1 or 3, but is 2");
+                .hasMessage("the number of servers must be 1 or 3, but is 2");
         assertThatThrownBy(() -> LatchkeyServer.builder()
                         .sessionTimeouts(Duration.ofSeconds(2), Duration.ofSeconds(1))
                         .start())

@@ -8,12 +8,12 @@ import java.util.TreeMap;
 /** The applications of a namespace, as somebody sees them in the admin UI. */
 final class ClientsPage implements AutoCloseable {
     private static final Map<String, String> STATES = Map.of(
-            "has it", "applied",
-            "has another value", "gray",
-            "on its way", "pending",
-            "refused it", "refused",
-            "needs a restart", "restart",
-            "has a value of its own", "overridden",
+            "applied", "applied",
+            "on gray release", "gray",
+            "pending", "pending",
+            "rejected", "refused",
+            "restart required", "restart",
+            "overridden locally", "overridden",
             "offline", "offline");
 
     private final Browser browser = new Browser();

@@ -359,7 +359,7 @@ class TruthIT {
         ClientsPage.Shown shown = page.look(server.httpUrl());
         Collection<String> states = shown.states().values();
         long applied = states.stream().filter("applied"::equals).count();
-        String sentence = applied + " of " + states.size() + " applications " + (applied == 1 ? "has it" : "have it");
+        String sentence = applied + " of " + states.size() + " instances " + (applied == 1 ? "has it" : "have it");
         if (!shown.sentence().equals(sentence)) {
             wrong.add("the page says " + shown);
         }

@@ -82,7 +82,7 @@ class AuditCommandTest {
         CliRun time = run("audit", "--until", "yesterday");
         assertThat(time.exitCode()).isEqualTo(ExitCode.USAGE);
         assertThat(time.err()).contains("invalid time 'yesterday'; use an age such as 2d");
-        assertThat(run("audit", "--action", "remove").err()).contains("there are make, change, delete");
+        assertThat(run("audit", "--action", "remove").err()).contains("valid actions: make, change, delete");
         assertThat(run("audit", "--key", "orders/pool.max").err()).contains("stands alone, without --key");
     }
 }

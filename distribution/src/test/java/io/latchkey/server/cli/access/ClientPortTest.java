@@ -129,7 +129,7 @@ class ClientPortTest {
     @Test
     void without_users_it_would_shut_out_everybody() {
         assertThat(early.exitCode()).isEqualTo(ExitCode.FAILED);
-        assertThat(early.err()).contains("there are no users", "latchkey users add NAME --role admin");
+        assertThat(early.err()).contains("no users exist", "latchkey users add NAME --role admin");
     }
 
     @Test
@@ -185,7 +185,7 @@ class ClientPortTest {
         CliRun status = ann("", "access", "status");
         assertThat(status.exitCode()).isZero();
         assertThat(status.out()).contains("is shut", "/mine");
-        assertThat(ann("", "access", "close", "--yes").out()).contains("was shut already");
+        assertThat(ann("", "access", "close", "--yes").out()).contains("already requires authentication");
 
         CliRun opened = ann("", "access", "open", "--yes", "-o", "json");
         assertThat(opened.out()).contains("\"open\" : true", "\"changed\" : true");
@@ -193,7 +193,7 @@ class ClientPortTest {
             expectServed(stranger);
         }
         assertThat(ann("", "roles", "list").out()).doesNotContain(ClientPort.KEPT);
-        assertThat(ann("", "roles", "remove", "anonymous").err()).contains("there is nothing to remove");
+        assertThat(ann("", "roles", "remove", "anonymous").err()).contains("already has its default rules");
     }
 
     /** Whoever opens the port again gives no more than there was. */
@@ -207,11 +207,11 @@ class ClientPortTest {
                 .containsPattern(ClientPort.KEPT + " +own +read config:orders")
                 .containsPattern("anonymous +own +-");
         assertThat(ann("", "access", "open", "--dry-run").out()).contains("nothing was changed", "read config:orders");
-        assertThat(ann("", "access", "open", "--yes").out()).contains("may read config:orders");
+        assertThat(ann("", "access", "open", "--yes").out()).contains("can read config:orders");
         assertThat(ann("", "roles", "list").out())
                 .containsPattern("anonymous +own +read config:orders")
                 .doesNotContain(ClientPort.KEPT);
-        assertThat(ann("", "access", "open").out()).contains("was open already");
+        assertThat(ann("", "access", "open").out()).contains("is already open");
     }
 
     /** What either command leaves behind when it dies between its two steps. */
@@ -220,7 +220,7 @@ class ClientPortTest {
         ann("", "roles", "set", "anonymous", "read config:orders");
         ann("", "roles", "set", ClientPort.KEPT, "read config:", "write config:"); // of another time
         assertThat(ann("", "access", "close", "--yes").exitCode()).isZero();
-        assertThat(ann("", "access", "open", "--yes").out()).contains("may read config:orders");
+        assertThat(ann("", "access", "open", "--yes").out()).contains("can read config:orders");
         ann("", "roles", "set", "anonymous", "--no-rules");
         CliRun unknown = ann("", "access", "open", "--yes");
         assertThat(unknown.exitCode()).isEqualTo(ExitCode.NOT_FOUND);
@@ -250,6 +250,6 @@ class ClientPortTest {
         CliRun one = CliRun.of(
                 "access", "status", "--api", nodes.api(1), "--user", "ann", "--password-file", password.toString());
         assertThat(one.err()).contains("server 2, 3 was not queried");
-        assertThat(ann("", "access", "status").err()).doesNotContain("not asked");
+        assertThat(ann("", "access", "status").err()).doesNotContain("not queried");
     }
 }

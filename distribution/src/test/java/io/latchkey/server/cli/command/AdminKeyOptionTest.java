@@ -142,8 +142,7 @@ class AdminKeyOptionTest {
                 .createObjectNode()
                 .put(
                         "detail",
-                        "this takes the administrator's key: send it as Authorization: Bearer KEY, or give"
-                                + " --admin-key-file");
+                        "requires the admin key: send it as Authorization: Bearer KEY, or give" + " --admin-key-file");
         assertThat(ApiClient.refusal(URI.create("http://localhost:8080"), 401, problem))
                 .hasMessage("requires the admin key: give --admin-key-file");
     }
@@ -193,7 +192,7 @@ class AdminKeyOptionTest {
             CliRun run = run(environment(Files.writeString(dir.resolve("wrong"), wrong)), "leader", "transfer");
             assertThat(run.exitCode()).isEqualTo(ExitCode.FAILED);
             assertThat(run.err())
-                    .contains("does not contain a valid admin key" + dir.resolve("wrong"))
+                    .contains(dir.resolve("wrong") + " does not contain a valid admin key")
                     .doesNotContain("sesame");
         }
         assertThat(sent).isEmpty();

@@ -103,7 +103,7 @@ class ApiClientTest {
     @Test
     void a_node_that_speaks_tls_and_was_asked_without_says_so() throws InterruptedException {
         status = 400;
-        answer = "{\"type\": \"urn:latchkey:problem:other-scheme\", \"detail\": \"this port speaks TLS\"}";
+        answer = "{\"type\": \"urn:latchkey:problem:other-scheme\", \"detail\": \"this port requires TLS\"}";
         assertThat(client().get("/locks")).isEmpty();
         assertThatThrownBy(() -> new ApiClient(List.of(uri(troubled))).get("/locks"))
                 .hasMessage(uri(troubled) + ": this port requires TLS")
@@ -116,7 +116,7 @@ class ApiClientTest {
     void a_host_that_nobody_knows_is_not_one_where_nothing_listens() {
         URI nowhere = URI.create("http://" + "x".repeat(64) + ".invalid:8080");
         assertThatThrownBy(() -> new ApiClient(List.of(nowhere)).get("/locks"))
-                .hasMessage("cannot resolve host " + nowhere.getHost() + " of " + nowhere + " of ");
+                .hasMessage("cannot resolve host " + nowhere.getHost() + " of " + nowhere);
     }
 
     /** Says in clear text that it wants none of it, to each who comes: the client may come again. */

@@ -64,7 +64,9 @@ class DeliveryCommandTest {
             CliRun refused = CliRun.of("put", "orders/pool.max", "many", "--wait", PATIENCE, "--api", api);
             assertThat(refused.exitCode()).isEqualTo(ExitCode.FAILED);
             assertThat(refused.err())
-                    .contains("0 of 3 instances have version 2", "mail (mail@host): refused: pool.max can't be read");
+                    .contains(
+                            "0 of 3 instances have version 2",
+                            "mail (mail@host): refused: pool.max cannot be converted");
 
             nodes.stop(3);
             CliRun after = CliRun.of("put", "orders/pool.max", "40", "--wait", PATIENCE, "--api", api);
@@ -94,7 +96,7 @@ class DeliveryCommandTest {
 
             CliRun put = CliRun.of("put", "orders/pool.max", "20", "--wait", PATIENCE, "--api", api);
             assertThat(put.exitCode()).as(put.err()).isZero();
-            assertThat(put.out()).contains("1 of 1 application has version 2 (1 unconfirmed)");
+            assertThat(put.out()).contains("1 of 1 instance has version 2 (1 unconfirmed)");
             assertThat(put.err()).contains("WARNING", "unconfirmed: pool.max: bean 'pool'");
             assertThat(view.refused()).isEmpty();
 
@@ -134,7 +136,7 @@ class DeliveryCommandTest {
                             .out())
                     .contains("1 of 1 instance has version 1");
             CliRun gray = CliRun.of("gray", "start", "orders/pool.max", "50", "--address", "127.0.0.1", "--api", api);
-            assertThat(gray.out()).as(gray.err()).contains("orders gray release 1: 1 client gets it");
+            assertThat(gray.out()).as(gray.err()).contains("orders gray release 1: 1 instance receives it");
             Waiting.until("it has it", () -> shop.view().getInt("pool.max", 0) == 50);
             assertThat(CliRun.of("gray", "list", "orders", "--api", api).out()).contains("pool.max", "127.0.0.1");
             CliRun other = CliRun.of("put", "orders/pool.max", "30", "--wait", PATIENCE, "--api", api);

@@ -21,10 +21,10 @@ class FormatCommandsTest {
                 Files.writeString(dir.resolve("app.yaml"), "a: 1\n b: 2").toString();
         try (OneNode server = new OneNode(dir.resolve("data"))) {
             CliRun refused = server.run("put", "orders/app.yaml", "--file", broken);
-            assertThat(refused.err()).contains("'app.yaml' is no YAML: line 2, column 3", "--force");
+            assertThat(refused.err()).contains("'app.yaml' is not valid YAML: line 2, column 3", "--force");
             assertThat(server.run("put", "orders/app.yaml", "--file", broken, "--force")
                             .err())
-                    .contains("WARNING: 'app.yaml' is no YAML");
+                    .contains("WARNING: 'app.yaml' is not valid YAML");
 
             Path schema = Files.writeString(dir.resolve("schema.json"), "\uFEFF{\"required\": [\"max\"]}");
             assertThat(server.done("formats", "orders")).isEqualTo("check: warn\n");

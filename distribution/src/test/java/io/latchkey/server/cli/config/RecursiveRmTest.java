@@ -60,7 +60,7 @@ class RecursiveRmTest {
         assertThat(asked.exitCode()).isEqualTo(ExitCode.FAILED);
         assertThat(asked.err()).contains("delete 2 keys of shop/db/?", "nothing was changed");
         assertThat(server.done("rm", "shop/db/", "-r", "--dry-run"))
-                .contains("- shop/db/url  (version 1)", "this deletes 2 keys of shop/db/");
+                .contains("- shop/db/url  (version 1)", "this would delete 2 keys of shop/db/");
         assertThat(keys("shop")).isEqualTo("db db/url db/user dbx rate ");
 
         String folder = server.done("rm", "shop/db/", "-r", "--yes", "-m", "moved");

@@ -105,7 +105,7 @@ class ReleaseCommandsTest {
         assertThat(done("drafts", "diff", "shop", "rate"))
                 .isEqualTo("--- rate version 1\n+++ rate draft 1\n@@ -1,1 +1,1 @@\n-1\n+2\n");
         assertThat(run("drafts", "approve", "shop", "rate").err()).contains("must have the form KEY=N");
-        assertThat(run("drafts", "approve", "shop", "rate=1").err()).contains("signed in");
+        assertThat(run("drafts", "approve", "shop", "rate=1").err()).contains("signed-in user");
         done("put", "shop/rate", "3");
         CliRun outdated = run("drafts", "publish", "shop");
         assertThat(outdated.exitCode()).isEqualTo(ExitCode.CONFLICT);
@@ -136,7 +136,7 @@ class ReleaseCommandsTest {
         done("put", "bank/rate", "5", "--author", "ben", "-m", "incident");
         CliRun late = run("gray", "promote", "bank", "1");
         assertThat(late.exitCode()).isEqualTo(ExitCode.CONFLICT);
-        assertThat(late.err()).contains("'rate' (now version 2)", "by force");
+        assertThat(late.err()).contains("'rate' (now version 2)", "force the promotion");
         assertThat(late.out())
                 .isEqualTo("--- rate version 2 by ben incident\n+++ rate gray release 1\n@@ -1,1 +1,1 @@\n-5\n+50\n");
         assertThat(done("get", "bank/rate")).isEqualTo("5\n");
@@ -150,8 +150,7 @@ class ReleaseCommandsTest {
         String one = file("one", "1");
         assertThat(run("put", "orders/key", "-f", one, "-f", one).err())
                 .contains("orders/key must be a namespace or end with a slash");
-        assertThat(run("put", "orders", "-f", one, "--if-version", "1").err())
-                .contains("--if-version cannot be combined");
+        assertThat(run("put", "orders", "-f", one, "--if-version", "1").err()).contains("only to a single key");
         assertThat(run("rollback", "orders").exitCode()).isEqualTo(ExitCode.USAGE);
         assertThat(run("rollback", "orders/a", "1", "--at", "2").exitCode()).isEqualTo(ExitCode.USAGE);
         assertThat(run("rollback", "orders/a", "--release", "2").err()).contains("latchkey rollback orders");

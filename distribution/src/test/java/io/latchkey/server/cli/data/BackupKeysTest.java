@@ -90,7 +90,7 @@ class BackupKeysTest {
 
         CliRun folder = server.run("restore", file, "--only", "bank/db/");
         assertThat(folder.out()).contains("2 keys changed");
-        assertThat(folder.err()).contains("1 key stays, which", "--prune deletes");
+        assertThat(folder.err()).contains("1 key is missing from", "--prune deletes");
         assertThat(server.done("get", "bank/db/new")).isEqualTo("n\n");
         assertThat(server.done("get", "bank/rate")).isEqualTo("2\n");
         assertThat(server.done("restore", file, "--only", "bank", "--prune")).contains("2 keys changed");
@@ -117,7 +117,7 @@ class BackupKeysTest {
     void what_can_not_be_meant_is_refused() throws Exception {
         server.done("put", "odd/db/url", "1");
         String file = backup("odd.backup");
-        refused(server.run("restore", file, "--only", "none"), ExitCode.NOT_FOUND, "namespace 'none' not found", "odd");
+        refused(server.run("restore", file, "--only", "none"), ExitCode.NOT_FOUND, "no namespace 'none'", "odd");
         refused(server.run("restore", file, "--only", "odd/db"), ExitCode.NOT_FOUND, "no key odd/db, but db/url");
         refused(server.run("restore", file, "--only", ""), ExitCode.USAGE, "names no namespace");
         refused(server.run("restore", file, "--only", "odd/db/url", "--prune"), ExitCode.USAGE, "is a key");

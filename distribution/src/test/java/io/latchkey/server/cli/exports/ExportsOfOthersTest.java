@@ -96,7 +96,7 @@ class ExportsOfOthersTest {
                 .containsOnlyKeys("new");
         assertThatThrownBy(() -> apollo(files, null, "", "")).hasMessageContaining("--env DEV");
         assertThatThrownBy(() -> apollo(files, KeyName.parsePrefix("new"), "", "PRO"))
-                .hasMessageContaining("contains bill, shop");
+                .hasMessageContaining("bill, shop");
         assertThatThrownBy(() -> apollo(files, SHOP, "shop/UAT", "")).hasMessageContaining("nothing of that");
         assertThatThrownBy(() -> apollo(files, KeyName.parsePrefix("shop/db/"), "shop/PRO/default/db", ""))
                 .hasMessageContaining("latchkey import shop+db FILE");
@@ -151,7 +151,7 @@ class ExportsOfOthersTest {
                     .hasMessageContaining("not valid JSON; export it again");
         }
         SortedMap<String, byte[]> ofWindows = new TreeMap<>(Map.of(file, "a=\u4f60".getBytes(Charset.forName("GBK"))));
-        assertThatThrownBy(() -> apollo(ofWindows, null, "", "")).hasMessageContaining("not text in UTF-8");
+        assertThatThrownBy(() -> apollo(ofWindows, null, "", "")).hasMessageContaining("not valid UTF-8");
     }
 
     @Test
@@ -198,7 +198,7 @@ class ExportsOfOthersTest {
         Incoming pay = NacosExport.read(files, KeyName.parsePrefix("shop/PAY/"), "PAY");
         assertThat(values(pay)).containsOnlyKeys("limits", "note", "a.json");
         assertThat(pay.formats()).containsKey("PAY/limits");
-        assertThatThrownBy(() -> NacosExport.read(files, SHOP, "none")).hasMessageContaining("there is");
+        assertThatThrownBy(() -> NacosExport.read(files, SHOP, "none")).hasMessageContaining("the export contains");
     }
 
     @Test
@@ -252,7 +252,7 @@ class ExportsOfOthersTest {
             Map<String, String> edited = Map.of("host", "edited", "user", "u", "new", "1");
             ApolloNamespace own = new ApolloNamespace("bill", "PRO", "default", "mysql", "shop", edited);
             assertThat(releases.released(own, said::add).items()).isEqualTo(Map.of("host", "own", "user", "u"));
-            assertThat(said).singleElement().asString().contains("2 edits");
+            assertThat(said).singleElement().asString().contains("2 unreleased edits");
             ApolloNamespace never = new ApolloNamespace("bill", "PRO", "default", "new", "", Map.of("a", "1"));
             assertThat(releases.released(never, said::add).items()).isEmpty();
         } finally {

@@ -94,7 +94,7 @@ class FilesInAndOutTest {
                 .startsWith("[")
                 .contains("\"items\" : 8", "\"keys\" : 8");
         CliRun folder = server.run("export", "odd", dir.resolve("odd").toString());
-        assertThat(folder.err()).contains("will leave out .git/config, Thumbs.db, notes~");
+        assertThat(folder.err()).contains("will skip .git/config, Thumbs.db, notes~");
     }
 
     @Test
@@ -125,7 +125,7 @@ class FilesInAndOutTest {
         server.done(apply);
         Files.delete(folder.resolve("last-a/x"));
         assertThat(server.done(apply))
-                .contains("- last-a/x", "take it back by: latchkey rollback last-a --release 2")
+                .contains("- last-a/x", "undo with: latchkey rollback last-a --release 2")
                 .doesNotContain("rollback last-b");
         assertThat(server.run("get", "last-a/x").exitCode()).isEqualTo(ExitCode.NOT_FOUND);
         server.done("put", "last-a/x", "1");
@@ -148,7 +148,7 @@ class FilesInAndOutTest {
         assertThat(server.run("get", "choice/b").exitCode()).isEqualTo(ExitCode.NOT_FOUND);
         CliRun dry = server.run("import", "choice", folder, "--on-conflict", "overwrite", "--dry-run");
         assertThat(dry.out()).contains("~ choice/a  (version 1)", "+ choice/b");
-        assertThat(dry.err()).contains("left out: .DS_Store, .git");
+        assertThat(dry.err()).contains("skipped: .DS_Store, .git");
         assertThat(server.done("get", "choice/a")).isEqualTo("old\n");
         assertThat(server.done("import", "choice", folder, "--on-conflict", "skip"))
                 .contains("= choice/a", "1 key");
@@ -171,7 +171,7 @@ class FilesInAndOutTest {
         assertThat(server.done(apply)).contains("red: nothing to change", "blue: nothing to change");
 
         files("git", Map.of("blue/limits.json", "{\"max\": 1}", "red/app.yaml", "a: ["));
-        failed(server.run(apply), ExitCode.FAILED, "red: 'app.yaml' is no YAML: line 1");
+        failed(server.run(apply), ExitCode.FAILED, "red: 'app.yaml' is not valid YAML: line 1");
         assertThat(server.done("get", "blue/limits.json"))
                 .as("all are tried before the first")
                 .isEqualTo("{}\n");
@@ -226,6 +226,13 @@ class FilesInAndOutTest {
         failed(server.run("copy", "shop-test", "shop", "--only", "none"), ExitCode.NOT_FOUND, "'none'");
         failed(server.run("copy", "shop-test", "shop", "--only", "other", "--prune"), ExitCode.USAGE, "--prune");
         failed(server.run("diff", "./shop", "shop", "--at", "1"), ExitCode.USAGE, "--at");
+    }
+
+    @Test
+    void a_broken_link_is_reported_by_name() throws Exception {
+        Path folder = files("broken", Map.of("a", "1"));
+        Files.createSymbolicLink(folder.resolve("b"), Path.of("missing"));
+        failed(server.run("import", "broken", folder.toString()), ExitCode.FAILED, "b is a broken symbolic link");
     }
 
     @Test

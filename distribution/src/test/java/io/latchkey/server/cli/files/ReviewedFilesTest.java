@@ -101,7 +101,7 @@ class ReviewedFilesTest {
         done("namespace", "vault", "--review", "true");
         assertThat(run("rm", "vault", "-r", "--yes").exitCode()).isEqualTo(ExitCode.CONFLICT);
         assertThat(done("rm", "vault", "-r", "--yes", "--override", "-m", "moved"))
-                .contains("latchkey rollback vault --release 2 --override -m WHY --with-settings\n");
+                .contains("latchkey rollback vault --release 2 --override -m REASON --with-settings\n");
         done("rollback", "vault", "--release", "2", "--override", "-m", "WHY", "--with-settings");
         assertThat(done("get", "vault/rate")).isEqualTo("1\n");
         assertThat(run("put", "vault/rate", "2").err()).contains("requires review");

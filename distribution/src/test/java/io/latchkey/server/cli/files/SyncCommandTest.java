@@ -119,7 +119,7 @@ class SyncCommandTest {
             for (String none : new String[] {"web/none", "web/none/"}) {
                 CliRun nothing = server.run("sync", none, dir.resolve("none").toString(), "--once");
                 assertThat(nothing.exitCode()).isEqualTo(ExitCode.NOT_FOUND);
-                assertThat(nothing.err()).contains("there is nothing at " + none);
+                assertThat(nothing.err()).contains(none + " not found");
             }
             assertThat(server.run("sync", "other", dir.resolve("o").toString(), "--once")
                             .exitCode())
@@ -149,7 +149,7 @@ class SyncCommandTest {
             assertThat(once.exitCode()).as(once.err()).isZero();
             assertThat(once.out()).isEqualTo("a\n");
             assertThat(once.err())
-                    .contains("left out: key '.latchkey-sync.json'", "'b/.latchkey-sync.lock'", "'b/.value'");
+                    .contains("skipped key '.latchkey-sync.json'", "'b/.latchkey-sync.lock'", "'b/.value'");
         }
     }
 

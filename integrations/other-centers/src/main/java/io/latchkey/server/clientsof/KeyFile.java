@@ -50,7 +50,7 @@ final class KeyFile {
     static List<PropertyDocument> read(String key, byte[] value) throws MalformedFile {
         String text = SyntaxCheck.text(value);
         if (text == null) {
-            throw new MalformedFile("it is no UTF-8");
+            throw new MalformedFile("the file is not valid UTF-8");
         }
         List<PropertyDocument> documents = new ArrayList<>();
         for (Map<String, String> part : isYaml(key) ? yaml(text) : properties(text)) {
@@ -63,7 +63,7 @@ final class KeyFile {
         try {
             return YamlProperties.read(text);
         } catch (NoClassDefFoundError e) {
-            throw new MalformedFile("tests that need it have to bring org.snakeyaml:snakeyaml-engine");
+            throw new MalformedFile("reading YAML requires org.snakeyaml:snakeyaml-engine on the classpath");
         }
     }
 
@@ -74,7 +74,7 @@ final class KeyFile {
             try {
                 read.load(new StringReader(part));
             } catch (IOException | IllegalArgumentException e) {
-                throw new MalformedFile("behind \\u there must be four hexadecimal digits");
+                throw new MalformedFile("\\u must be followed by four hexadecimal digits");
             }
             Map<String, String> properties = new TreeMap<>();
             read.stringPropertyNames().forEach(name -> put(name, read.getProperty(name), properties));
@@ -139,7 +139,7 @@ final class KeyFile {
                 onPlatform = each.getValue();
             } else if (isOldProfiles(name)) {
                 throw new MalformedFile(
-                        "spring.profiles says nothing any more; write spring.config.activate.on-profile");
+                        "spring.profiles is no longer supported; use spring.config.activate.on-profile");
             } else {
                 properties.put(folder + each.getKey(), each.getValue());
             }
@@ -211,15 +211,15 @@ final class KeyFile {
                 }
             } catch (YamlEngineException e) {
                 throw new MalformedFile(
-                        String.valueOf(e.getMessage()).lines().findFirst().orElse("it is no YAML"));
+                        String.valueOf(e.getMessage()).lines().findFirst().orElse("invalid YAML"));
             }
             return documents;
         }
 
         private void add(String path, Node node, int depth) throws MalformedFile {
             if (++places > PLACES_MAX || depth > DEPTH_MAX) {
-                throw new MalformedFile("it has more than " + PLACES_MAX + " places by its aliases, or " + DEPTH_MAX
-                        + " levels within each other");
+                throw new MalformedFile("the document must not expand to more than " + PLACES_MAX
+                        + " values through aliases, or be nested more than " + DEPTH_MAX + " levels deep");
             }
             if (node instanceof ScalarNode scalar) {
                 properties.put(path, YamlScalars.text(scalar));
@@ -249,13 +249,13 @@ final class KeyFile {
             Set<String> names = new HashSet<>();
             for (NodeTuple each : mapping.getValue()) {
                 if (!(each.getKeyNode() instanceof ScalarNode key)) {
-                    throw new MalformedFile("a name is no text");
+                    throw new MalformedFile("mapping keys must be scalars");
                 } else if (key.getTag().equals(Tag.MERGE)) {
                     merged.add(each.getValueNode());
                 } else {
                     String name = key.getTag().equals(Tag.STR) ? key.getValue() : "[" + YamlScalars.text(key) + "]";
                     if (!names.add(name)) {
-                        throw new MalformedFile("'" + name + "' is there twice");
+                        throw new MalformedFile("duplicate key '" + name + "'");
                     }
                     entries.put(name, each.getValueNode());
                 }
@@ -268,7 +268,7 @@ final class KeyFile {
 
         private void merge(Node from, Map<String, Node> entries, int depth) throws MalformedFile {
             if (++places > PLACES_MAX || depth > DEPTH_MAX) {
-                throw new MalformedFile("its merges have too many places");
+                throw new MalformedFile("merge keys expand to too many values");
             }
             if (from instanceof SequenceNode several) {
                 for (Node each : several.getValue()) {

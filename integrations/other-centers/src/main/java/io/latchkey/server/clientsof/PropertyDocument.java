@@ -44,7 +44,7 @@ public record PropertyDocument(
                     try {
                         return ProfileExpression.matches(expression, profiles);
                     } catch (MalformedFile e) {
-                        throw new IllegalStateException("a file was read with an expression that is none", e);
+                        throw new IllegalStateException("a parsed file contains an invalid profile expression", e);
                     }
                 });
     }

@@ -67,8 +67,8 @@ public record SpringRoom(Contents contents) implements OtherClients {
 
     private static void refuseFile() {
         throw Problem.notFound(
-                "a configuration is not given as one file: ask /spring/shop/prod for that of the application"
-                        + " shop with the profile prod");
+                "single-file rendering is not supported; request /spring/APPLICATION/PROFILE, for example"
+                        + " /spring/shop/prod");
     }
 
     /**
@@ -114,7 +114,7 @@ public record SpringRoom(Contents contents) implements OtherClients {
                     }
                 }
             }
-            throw Problem.notFound("none of " + String.join(", ", sources.namespaces()) + " has a key '" + key + "'");
+            throw Problem.notFound("key '" + key + "' not found in any of " + String.join(", ", sources.namespaces()));
         }));
     }
 
@@ -138,8 +138,9 @@ public record SpringRoom(Contents contents) implements OtherClients {
 
     private static Sources sources(ApiRequest request, String part, String label) {
         if (!LIVE.contains(label)) {
-            throw Problem.notFound("there are no branches here: leave spring.cloud.config.label out, or set it to main;"
-                    + " '" + label + "' might mean other values than the live ones");
+            throw Problem.notFound("label '" + label
+                    + "' is not supported because Latchkey has no branches; omit spring.cloud.config.label, or set it to"
+                    + " main");
         }
         Sources sources = new Sources(list(request.part(part)), list(request.part("profiles")));
         if (sources.profiles().stream().anyMatch(profile -> profile.matches(".*\\.(ya?ml|json|properties)"))) {
@@ -148,7 +149,7 @@ public record SpringRoom(Contents contents) implements OtherClients {
         for (String namespace : sources.namespaces()) {
             String problem = ConfigKey.namespaceProblem(namespace);
             if (problem != null) {
-                throw Problem.badName("'" + namespace + "' is no name for a namespace: " + problem);
+                throw Problem.badName("invalid namespace name '" + namespace + "': " + problem);
             }
         }
         for (String name : sources.names()) {
@@ -207,8 +208,8 @@ public record SpringRoom(Contents contents) implements OtherClients {
             if (namespace == null || namespace.isVisible()) {
                 namespaces.put(name, namespace);
             } else if (!name.matches(Sources.ALL + "(-.*)?")) {
-                return Future.failedFuture(Problem.notAllowed("the application's namespace '" + name
-                        + "' may not be read with these credentials: without it, values would be wrong"));
+                return Future.failedFuture(Problem.notAllowed(
+                        "permission denied: these credentials cannot read the application's namespace '" + name + "'"));
             }
         }
         WatchState state = new WatchState(changedAt(tree, sources), WallClock.nowMs());
@@ -239,7 +240,7 @@ public record SpringRoom(Contents contents) implements OtherClients {
         List<String> parts = new ArrayList<>(List.of(text.strip().split("\\s*,\\s*", -1)));
         parts.removeIf(String::isEmpty);
         if (parts.isEmpty()) {
-            throw Problem.badRequest("the address is /spring/APPLICATION/PROFILE");
+            throw Problem.badRequest("the path must be /spring/APPLICATION/PROFILE");
         }
         return List.copyOf(parts);
     }

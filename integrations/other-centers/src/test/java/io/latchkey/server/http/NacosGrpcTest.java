@@ -124,7 +124,7 @@ class NacosGrpcTest extends WithUsers {
                     .contains("gray start");
             assertThat(writer.ask("ConfigPublishRequest", wish.copy().put("content", "x".repeat(1_000_001)))
                             .getString("message"))
-                    .contains("1000000 bytes");
+                    .contains("limit of 1000000");
             assertThat(writer.ask("ConfigPublishRequest", wish.copy().put("content", 18))
                             .getString("message"))
                     .contains("\"content\" must be a string");
@@ -180,7 +180,7 @@ class NacosGrpcTest extends WithUsers {
                     .isEmpty();
             String[] more =
                     IntStream.range(0, 3 * KEYS).mapToObj(i -> "more-" + i).toArray(String[]::new);
-            assertThat(follower.listen("orders", more).getString("message")).contains("at most");
+            assertThat(follower.listen("orders", more).getString("message")).contains("more than 10000");
             publish("none-7", "1");
             assertThat(follower.next()).isEqualTo("none-7");
             publish("none-7", "2"); // it was told, and has not asked yet

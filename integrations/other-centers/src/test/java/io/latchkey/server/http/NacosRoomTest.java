@@ -82,7 +82,7 @@ class NacosRoomTest extends WithUsers {
         assertThat(inAddress.body()).as("as Python's client").isEqualTo("true");
         assertThat(get("/api/v1/namespaces/public/keys/b?raw", admin).body()).isEqualTo(text);
         assertThat(get("/nacos/v1/ns/instance/list?serviceName=x", admin).body())
-                .contains("naming");
+                .contains("service discovery");
     }
 
     @Test
