@@ -1,59 +1,59 @@
-/** Where the servers are, and how to behave. Times are in milliseconds. */
+/** Client options. Times are in milliseconds. */
 export interface ClientOptions {
-  /** Of a user or an application; by default `LATCHKEY_TOKEN`. */
+  /** Access token. Default: `LATCHKEY_TOKEN`. */
   token?: string;
-  /** The certificates that signed those of the servers, in PEM; by default `LATCHKEY_CA`, else those of Node.js. */
+  /** PEM file with CA certificates. Default: `LATCHKEY_CA`, then the Node.js truststore. */
   caFile?: string;
-  /** How long the servers keep the locks of a silent client. Default: 10,000. */
+  /** Time without a heartbeat after which the servers release this client's locks. Default: 10,000. */
   sessionTimeout?: number;
-  /** How long to look for a server before `UnavailableError`. Default: 10,000; `Infinity` waits through outages. */
+  /** How long to retry before failing with `UnavailableError`. Default: 10,000; `Infinity` retries indefinitely. */
   patience?: number;
-  /** What others see of this client as a holder. Default: `pid@host`. */
+  /** Description of this client as a lock holder. Default: `pid@host`. */
   owner?: string;
 }
 
-/** Knows the servers; asks none of them before there is something to ask. One is enough for an application. */
+/** A client of one cluster. It connects on first use. Use one client per application. */
 export class Client {
-  /** @param servers of one ensemble; with commas between them. Default: `LATCHKEY_API`, else the servers of `LATCHKEY_SERVER`, else http://localhost:8080 */
+  /** @param servers comma-separated HTTP URLs. Default: `LATCHKEY_API`, then the servers in `LATCHKEY_SERVER`, then http://localhost:8080 */
   constructor(servers?: string | Iterable<string>, options?: ClientOptions);
-  /** A new one, when the old one has ended. */
+  /** The access token, which can be replaced when it expires. */
   set token(token: string);
-  /** A lock by its name, made when first asked for. A `/` makes levels, as in `orders/42`. */
+  /** Returns the lock with this name. A `/` separates segments, as in `orders/42`. */
   lock(name: string): Lock;
-  /** An election by its name; names are as for locks, but separate from them. */
+  /** Returns the election with this name. Names follow the rules for locks, in a separate namespace. */
   election(name: string): Election;
-  /** All keys of a namespace, or below a prefix like `orders/db`. It begins to read at once, see `ready`. */
+  /** Opens a view of a namespace, or of a prefix such as `orders/db`. Loading starts immediately; see `ready`. */
   view(prefix: string): View;
 }
 
-/** A fair lock, shared by everybody who uses the same name, and granted in the order of asking. Not reentrant. */
+/** A fair distributed lock that is granted in FIFO order. Not reentrant. */
 export class Lock {
   private constructor();
   readonly name: string;
-  /** Waits for the lock as long as it takes; fails with `UnavailableError` if there is no server for long. */
+  /** Waits until the lock is granted. Rejects with `UnavailableError` if no server responds within `patience`. */
   acquire(): Promise<Lease>;
-  /** Waits for the lock for so long. Null if it was not granted in time. */
+  /** Waits at most the given time for the lock. Resolves to null on timeout. */
   tryAcquire(wait?: number): Promise<Lease | null>;
 }
 
 /**
- * A held lock. Whoever has this object may use it and give the lock back. What must be right even if this process
- * stands still for a while needs the token: send it along with each write.
+ * A held lock. Any code that has the lease can use and release it. To stay safe if this process pauses, send the
+ * fencing token with each write.
  */
 export class Lease {
   protected constructor();
   readonly name: string;
-  /** The fencing token: of two holds of a lock, the later one has the greater token. */
+  /** The fencing token, which increases with each grant of the lock. */
   readonly token: bigint;
-  /** Whether the lock is surely still held. Asks no server. Once false, it stays false. */
+  /** Whether the lock is known to be held. Does not contact a server. Once false, it stays false. */
   valid(): boolean;
-  /** How long the lease is sure to stay valid if no server answers any more; 0 when it is not valid. */
+  /** How long the lease stays valid without another server response, or 0 if it is invalid. */
   remaining(): number;
   /** Throws `LeaseLostError` unless the lease is valid. */
   ensureValid(): void;
-  /** Calls back once with the reason if the lock is lost; never if it is given back. */
+  /** Calls back once with the reason if the lock is lost. A release does not call it. */
   onLost(callback: (reason: string) => void): void;
-  /** Gives the lock back. Repeats that until a server confirms it or the lease is over; never fails. */
+  /** Releases the lock, retrying until a server confirms or the lease expires. Never rejects. */
   release(): Promise<void>;
 }
 
@@ -61,17 +61,17 @@ export class Lease {
 export class Election {
   private constructor();
   readonly name: string;
-  /** Waits until it is elected, as `Lock.acquire`. Runs for one term: call it again after its end. */
+  /** Waits until elected, like `Lock.acquire`. Call it again after the term ends. */
   campaign(): Promise<Leadership>;
-  /** Who leads now, in his own words, and the number of his term; null if nobody does. */
+  /** Returns the owner description and epoch of the current leader, or null if there is none. */
   leader(): Promise<{ owner: string; epoch: bigint } | null>;
 }
 
 /** One term as leader. */
 export class Leadership extends Lease {
-  /** The fencing token of this term; a later term of anybody in the same election has a greater one. */
+  /** The fencing token of this term. Every later term in the same election has a greater one. */
   get epoch(): bigint;
-  /** Gives the term back, as `release`. */
+  /** Resigns leadership, like `release`. */
   resign(): Promise<void>;
 }
 
@@ -79,39 +79,39 @@ export class Leadership extends Lease {
 export type Values = Readonly<Record<string, string>>;
 
 /**
- * All keys below a prefix, in memory and kept up to date: reading never asks a server. What was published together is
- * seen together: take `snapshot()` once for values that belong together. Without a server the last known values stay.
+ * An in-memory copy of all keys under a prefix, kept up to date. Reads do not contact a server. Releases are applied
+ * atomically; call `snapshot()` once to read related values. While disconnected, the view keeps the last known values.
  */
 export class View {
   private constructor();
   readonly prefix: string;
-  /** LOADING until all values have been read once; STALE when there is no server. */
+  /** LOADING until the initial load completes, and STALE while disconnected. */
   readonly state: "LOADING" | "LIVE" | "STALE" | "CLOSED";
-  /** Waits until all values have been read once; 10,000 ms unless told otherwise. */
+  /** Waits for the initial load. The default timeout is 10,000 ms. */
   ready(atMost?: number): Promise<this>;
-  /** A key's value: text in UTF-8, or in UTF-16 with its mark. Throws `LatchkeyError` if it is no text. */
+  /** Returns a key's value, decoded as UTF-8 or as UTF-16 with a BOM. Throws `LatchkeyError` if it is not text. */
   get(key: string): string | undefined;
   get(key: string, fallback: string): string;
-  /** A key's value as it was published. */
+  /** Returns a key's raw bytes. */
   getBytes(key: string): Uint8Array | undefined;
-  /** All keys whose values are text, sorted, as they were published together. */
+  /** Returns a consistent copy of all text values, sorted by key. */
   snapshot(): Values;
-  /** Calls back after each change with all values before and now. */
+  /** Calls back after each change with the previous and current values. */
   onChange(listener: (before: Values, now: Values) => void): void;
-  /** Stops following, which lets the process end; the values stay readable. */
+  /** Stops updating the view, which lets the process exit. The last values remain readable. */
   close(): void;
 }
 
-/** The servers refuse something, and say why. */
+/** The server rejected a request. */
 export class LatchkeyError extends Error {
-  /** That of HTTP, or 0. */
+  /** The HTTP status, or 0. */
   readonly status: number;
-  /** The name of the problem, like `not-allowed`. */
+  /** The problem type, such as `not-allowed`. */
   readonly kind: string;
 }
 
-/** No server has answered in time, or none of them has a leader. */
+/** No server responded in time, or the cluster has no leader. */
 export class UnavailableError extends LatchkeyError {}
 
-/** The lock is no longer held. Somebody else may have it: stop, and don't try to repair anything. */
+/** The lock is no longer held. Another client may hold it, so stop modifying the protected resource. */
 export class LeaseLostError extends LatchkeyError {}

@@ -1,11 +1,11 @@
 /**
- * Locks, elections and live configuration from Latchkey's servers, with nothing but Node.js itself (18 or newer).
+ * Latchkey client for distributed locks, leader election and dynamic configuration. Requires only Node.js 18 or later.
  *
  *     const client = new Client("http://localhost:8080");
  *     const lease = await client.lock("orders/42").acquire();
  *     try {
  *       lease.ensureValid();
- *       await store.write(order, lease.token); // the store refuses a smaller number than it has seen
+ *       await store.write(order, lease.token); // the store rejects stale fencing tokens
  *     } finally {
  *       await lease.release();
  *     }
@@ -13,7 +13,7 @@
  *     const orders = await client.view("orders").ready();
  *     orders.get("pool.max", "20"); // reads memory
  *
- * The words are those of the Java client, and latchkey.d.mts describes them. Times are in milliseconds.
+ * The API mirrors the Java client and is documented in latchkey.d.mts. Times are in milliseconds.
  */
 
 import { once } from "node:events";
@@ -25,9 +25,9 @@ import { hostname } from "node:os";
 import { setTimeout as pause } from "node:timers/promises";
 import tls from "node:tls";
 
-const REQUEST = 10_000; // a server that is silent for longer is given up for the next one
-const CLIENTS = "clients://"; // stands before a client port of which the HTTP API is still to be found
-const WAIT = 10_000; // so long a view's request waits for a change: less than proxies wait for an answer
+const REQUEST = 10_000; // timeout after which the next server is tried
+const CLIENTS = "clients://"; // prefix of a client port whose HTTP port has not been discovered yet
+const WAIT = 10_000; // long-poll timeout of views, below typical proxy timeouts
 
 const now = () => performance.now();
 const random = (from, to) => from + Math.random() * (to - from);
@@ -45,12 +45,12 @@ export class UnavailableError extends LatchkeyError {}
 
 export class LeaseLostError extends LatchkeyError {}
 
-/** The HTTP API of a server whose client port is known, since that port tells. */
+/** Discovers the HTTP URL of a server from its client port. */
 async function apiOf(clients, timeout, ca) {
   const { hostname: host, port } = new URL(clients);
   const where = { host: host.replace(/[[\]]/g, ""), port: Number(port || 2181), ca };
   const asked = ca ? tls.connect(where) : net.connect(where);
-  asked.setTimeout(timeout, () => asked.destroy(new Error("no answer in time")));
+  asked.setTimeout(timeout, () => asked.destroy(new Error("timed out")));
   let answer = "";
   try {
     asked.write("http");
@@ -59,23 +59,23 @@ async function apiOf(clients, timeout, ca) {
     throw new UnavailableError(`${clients}: ${e.message || e.code}`);
   }
   const [, scheme, found] = answer.match(/^(https?):(\d+)$/) ?? [];
-  if (!found) throw new UnavailableError(`${clients} does not tell where the HTTP API is: set LATCHKEY_API`);
+  if (!found) throw new UnavailableError(`${clients} does not report its HTTP port; set LATCHKEY_API`);
   return `${scheme}://${host}:${found}`;
 }
 
-/** As the command line takes it: http:// may be missing, and /api/v1 be there. */
+/** Normalizes a URL like the CLI does: http:// is optional, and /api/v1 is removed. */
 function address(text) {
   if (text.startsWith(CLIENTS)) return text;
   const found = text.includes("://") ? text.trim() : "http://" + text.trim();
   if (!/^https?:\/\/[^/?#@\s]+(\/[^?#@\s]*)?$/.test(found)) {
-    throw new TypeError(`'${text.replace(/.*@/, "")}' is no address of an HTTP API, like http://localhost:8080`);
+    throw new TypeError(`'${text.replace(/.*@/, "")}' must be an HTTP API URL such as http://localhost:8080`);
   }
   return found.replace(/(\/api\/v1)?\/*$/, "");
 }
 
-/** The servers of one ensemble, and how to ask them. */
+/** The servers of one cluster, with failover between them. */
 class Servers {
-  trouble = "no server has answered yet";
+  trouble = "no server has responded yet";
 
   /** @param {import("./latchkey.d.mts").ClientOptions} options */
   constructor(servers, options) {
@@ -109,10 +109,10 @@ class Servers {
         if (rest === 1) await pause(Math.max(0, Math.min(random(50, 500), until - now())));
       }
     }
-    throw new UnavailableError("no server has answered in time; last trouble: " + this.trouble);
+    throw new UnavailableError("no server responded in time; last error: " + this.trouble);
   }
 
-  /** Asks the server that has answered last. If it doesn't answer now, another one is asked the next time. */
+  /** Sends a request to the server that last responded. After a failure, the next request uses another server. */
   async try(method, path, how) {
     const server = this.addresses[0];
     try {
@@ -135,8 +135,8 @@ class Servers {
     if (this.token) headers.Authorization = "Bearer " + this.token.trim();
     const { request } = server.startsWith("https:") ? https : http;
     const asked = request(`${server}/api/v1/${path}`, { method, headers, signal, ca: this.ca });
-    asked.on("error", () => {}); // told by once(), or by the answer
-    const timer = setTimeout(() => asked.destroy(new Error(`no answer within ${Math.round(timeout)} ms`)), timeout);
+    asked.on("error", () => {}); // reported by once() or by the response
+    const timer = setTimeout(() => asked.destroy(new Error(`no response within ${Math.round(timeout)} ms`)), timeout);
     let answer;
     let text = "";
     try {
@@ -145,7 +145,7 @@ class Servers {
       for await (const part of answer.setEncoding("utf8")) text += part;
     } catch (e) {
       const untrusted = /CERT|SELF_SIGNED|ISSUER/.test(e.code);
-      const advice = untrusted ? "; give caFile the certificate that signed the server's" : "";
+      const advice = untrusted ? "; set caFile to the server's CA certificate" : "";
       throw new UnavailableError(`${server}: ${e.message || e.code}${advice}`);
     } finally {
       clearTimeout(timer);
@@ -157,14 +157,14 @@ class Servers {
 function understood(server, status, moved, text) {
   if (moved && status >= 300 && status < 400) {
     const there = moved.split("/api/v1/")[0];
-    throw new LatchkeyError(`${server} sends requests on to ${there}: give the client that address`, status);
+    throw new LatchkeyError(`${server} redirects to ${there}; configure the client with that URL`, status);
   }
   let found = null;
   try {
     found = JSON.parse(text || "null");
   } catch {
     if (status < 400) {
-      throw new LatchkeyError(`${server} answers something that is no JSON; is it a Latchkey server?`);
+      throw new LatchkeyError(`${server} did not return JSON; check that it is a Latchkey server`);
     }
   }
   if (status < 400) return found;
@@ -197,7 +197,7 @@ export class Client {
   }
 }
 
-/** Leases that have not ended. When a process has nothing left to do, it gives them back: else others would wait. */
+/** Open leases. They are released when the process exits normally, so that waiters are not delayed. */
 const open = new Set();
 process.on("beforeExit", () => open.forEach((lease) => lease.release()));
 
@@ -205,7 +205,7 @@ export class Lease {
   #servers;
   #session;
   #until;
-  #over; // why it is lost; "" if it was given back
+  #over; // the reason for the loss, or "" after a release
   #ended = new AbortController();
   #listeners = [];
 
@@ -225,13 +225,13 @@ export class Lease {
 
   remaining() {
     const left = this.#until - now();
-    if (left <= 0) this.#end("no server has answered in time; last trouble: " + this.#servers.trouble);
+    if (left <= 0) this.#end("no server responded in time; last error: " + this.#servers.trouble);
     return this.#over === undefined ? left : 0;
   }
 
   ensureValid() {
     if (!this.valid()) {
-      throw new LeaseLostError(`${this.name} is not held any more: ${this.#over || "it was given back"}`);
+      throw new LeaseLostError(`${this.name} is no longer held: ${this.#over || "it was released"}`);
     }
   }
 
@@ -245,7 +245,7 @@ export class Lease {
     try {
       await this.#servers.call("DELETE", "leases/" + this.#session, { until: this.#until });
     } catch (e) {
-      console.warn(`latchkey: ${this.name} was not given back, and ends by itself: ${e.message}`);
+      console.warn(`latchkey: cannot release ${this.name}; its lease will expire: ${e.message}`);
     }
   }
 
@@ -269,16 +269,16 @@ export class Lease {
     for (;;) {
       await this.#pause(sessionTimeout / 3, false);
       if (this.#over !== undefined) return;
-      const { token } = this; // an answer that was under way when the lock was granted doesn't know of it
+      const { token } = this; // a response that was in flight during the grant does not list the lock
       try {
         const path = `leases/${this.#session}/keep-alive`;
         const { answer, sent } = await this.#servers.call("PUT", path, { until: this.#until });
         const held = !token || answer.locks.some((lock) => BigInt(lock.token) === token);
-        if (!held) this.#end("somebody has taken it away");
+        if (!held) this.#end("it was force-released");
         else if (this.valid()) this.#until = sent + sessionTimeout;
       } catch (e) {
         if (e instanceof UnavailableError || e.status === 410) this.#end(e.message);
-        else console.error(`latchkey: ${this.name} can't be kept for long: ${e.message}`);
+        else console.error(`latchkey: cannot renew the lease of ${this.name}: ${e.message}`);
       }
     }
   }
@@ -287,8 +287,8 @@ export class Lease {
   async standInQueue(path, end) {
     while (this.valid()) {
       const left = Math.max(0, end - now());
-      // If the server doesn't answer in time, the same attempt finds its place in the queue again, at any server. So
-      // one that is frozen is left soon, and nobody loses his place by waiting long.
+      // After a timeout, the same attempt resumes its queue position on any server. Short requests therefore
+      // leave a paused server quickly without losing the position.
       const waitMs = Math.floor(Math.min(left, 15_000));
       const body = { lease: this.#session, attempt: "1", owner: this.#servers.owner, waitMs };
       try {
@@ -413,7 +413,7 @@ export class View {
     await Promise.race([this.#whenTold, pause(atMost, undefined, { signal: over.signal }).catch(() => {})]);
     over.abort();
     if (this.state !== "LOADING") return this;
-    const trouble = `${this.prefix} could not be read within ${atMost} ms; last trouble: ${this.#servers.trouble}`;
+    const trouble = `${this.prefix} could not be read within ${atMost} ms; last error: ${this.#servers.trouble}`;
     throw this.#refusal ?? new UnavailableError(trouble);
   }
 
@@ -441,7 +441,7 @@ export class View {
   }
 
   #noText(key) {
-    return `${this.prefix}/${key}: its value is not text in UTF-8; getBytes reads it`;
+    return `${this.prefix}/${key}: the value is not valid UTF-8; read it with getBytes`;
   }
 
   async #follow() {
@@ -481,12 +481,12 @@ export class View {
       return news.zxid;
     }
     if (news && (news.changes.length || news.restart || !after)) return (await this.#read()) ?? news.zxid;
-    // a server that is cut off from the others hears of no change either: is this one right that there is none?
+    // a partitioned server also reports no changes, so confirm with a linearizable read
     await this.#get("keys", { limit: 1 });
     return news ? news.zxid : after;
   }
 
-  /** Asks for what is true now, at whatever server; null if there is no such namespace, or moment any more. */
+  /** Performs a linearizable read. Returns null if the namespace or that point in its history is gone. */
   async #get(what, query) {
     const all = new URLSearchParams({ ...query, consistency: "linearizable" });
     try {
@@ -518,7 +518,7 @@ export class View {
       this.#apply(page.entries, values);
       if (page.next === undefined) break;
       page = await this.#get("values", { prefix, after: page.next, at: moment });
-      if (!page) throw new UnavailableError(`${this.prefix} has changed too much while it was read`);
+      if (!page) throw new UnavailableError(`${this.prefix} changed too often while it was being read`);
     }
     this.#show(values);
     return moment;
@@ -529,7 +529,7 @@ export class View {
     const texts = [...values.keys()].sort().map((key) => [key, decodeUtf8(values.get(key))]);
     for (const [key, found] of texts) {
       if (found === undefined && !this.#values.get(key)?.equals(values.get(key))) {
-        console.warn("latchkey: left out: " + this.#noText(key));
+        console.warn("latchkey: skipping " + this.#noText(key));
       }
     }
     const before = this.#texts;

@@ -1,14 +1,14 @@
-"""Locks, elections and live configuration from Latchkey's servers, with nothing but Python's standard library.
+"""Latchkey client for distributed locks, leader election and dynamic configuration. Uses only the standard library.
 
     client = latchkey.Client("http://localhost:8080")
     with client.lock("orders/42").acquire() as lease:
         lease.ensure_valid()
-        store.write(order, lease.token)  # the store refuses a smaller number than it has seen
+        store.write(order, lease.token)  # the store rejects stale fencing tokens
 
     orders = client.view("orders").ready()
     orders.get("pool.max", "20")  # reads memory
 
-The words are those of the Java client. Times are in seconds, and everything may be used by several threads.
+The API mirrors the Java client. Times are in seconds, and all objects are thread-safe.
 """
 
 from __future__ import annotations
@@ -36,13 +36,13 @@ __all__ = ["Client", "Election", "LatchkeyError", "Leader", "Leadership", "Lease
 __all__ += ["UnavailableError", "View"]
 
 _log = logging.getLogger("latchkey")
-_REQUEST = 10.0  # a server that is silent for longer is given up for the next one
-_CLIENTS = "clients://"  # stands before a client port of which the HTTP API is still to be found
-_WAIT = 10.0  # so long a view's request waits for a change: less than proxies wait for an answer
+_REQUEST = 10.0  # timeout after which the next server is tried
+_CLIENTS = "clients://"  # prefix of a client port whose HTTP port has not been discovered yet
+_WAIT = 10.0  # long-poll timeout of views, below typical proxy timeouts
 
 
 class LatchkeyError(Exception):
-    """The servers refuse something, and say why. `status` is that of HTTP, `kind` the name of the problem."""
+    """The server rejected a request. `status` is the HTTP status, and `kind` is the problem type."""
 
     def __init__(self, message: str, status: int = 0, kind: str = "") -> None:
         super().__init__(message)
@@ -51,15 +51,15 @@ class LatchkeyError(Exception):
 
 
 class UnavailableError(LatchkeyError):
-    """No server has answered in time, or none of them has a leader."""
+    """No server responded in time, or the cluster has no leader."""
 
 
 class LeaseLostError(LatchkeyError):
-    """The lock is no longer held. Somebody else may have it: stop, and don't try to repair anything."""
+    """The lock is no longer held. Another client may hold it, so stop modifying the protected resource."""
 
 
 class _AsItComes(urllib.request.HTTPErrorProcessor):
-    """Refusals are answers too, and nobody is sent on: others would get the token."""
+    """Returns error responses instead of raising, and does not follow redirects, which would leak the token."""
 
     def http_response(self, request: Any, response: Any) -> Any:
         return response
@@ -68,15 +68,15 @@ class _AsItComes(urllib.request.HTTPErrorProcessor):
 
 
 class Client:
-    """Knows the servers; asks none of them before there is something to ask. One is enough for an application.
+    """A client of one cluster. It connects on first use. Use one client per application.
 
-    servers: of one ensemble, as a list or with commas between them. Default: $LATCHKEY_API, else the servers whose
-        client ports are in $LATCHKEY_SERVER, else http://localhost:8080
-    token: of a user or an application, by default $LATCHKEY_TOKEN; may be replaced when it has ended
-    ca_file: certificates that signed those of the servers, in PEM; by default $LATCHKEY_CA, else those of the system
-    session_timeout: how long the servers keep the locks of a silent client
-    patience: how long to look for a server that answers before UnavailableError; math.inf waits through outages
-    owner: what others see of this client as a holder
+    servers: HTTP URLs as a list or comma-separated string. Default: $LATCHKEY_API, then the servers whose
+        client ports are in $LATCHKEY_SERVER, then http://localhost:8080
+    token: access token, which can be replaced when it expires. Default: $LATCHKEY_TOKEN
+    ca_file: PEM file with CA certificates. Default: $LATCHKEY_CA, then the system truststore
+    session_timeout: time without a heartbeat after which the servers release this client's locks
+    patience: how long to retry before raising UnavailableError; math.inf retries indefinitely
+    owner: description of this client as a lock holder
     """
 
     def __init__(
@@ -98,31 +98,31 @@ class Client:
         self.patience = patience
         self.owner = owner or f"{os.getpid()}@{socket.gethostname()}"
         self._servers = [_address(server) for server in (servers.split(",") if isinstance(servers, str) else servers)]
-        self._trouble = "no server has answered yet"
+        self._trouble = "no server has responded yet"
         ca_file = ca_file or os.environ.get("LATCHKEY_CA")
         try:
             tls = ssl.create_default_context(cafile=ca_file)
             self._client_tls = tls if ca_file else None
         except OSError as e:
-            raise ValueError(f"{ca_file} has no certificates in PEM that can be read: {e}") from None
+            raise ValueError(f"{ca_file} contains no readable PEM certificate: {e}") from None
         # the servers are near, and what the environment says of proxies is for the web
         direct = urllib.request.ProxyHandler({})
         self._opener = urllib.request.build_opener(direct, _AsItComes, urllib.request.HTTPSHandler(context=tls))
 
     def lock(self, name: str) -> Lock:
-        """A lock by its name, made when first asked for. A / makes levels, as in orders/42."""
+        """Returns the lock with this name. A / separates segments, as in orders/42."""
         return Lock(self, name)
 
     def election(self, name: str) -> Election:
-        """An election by its name; names are as for locks, but separate from them."""
+        """Returns the election with this name. Names follow the rules for locks, in a separate namespace."""
         return Election(self, name)
 
     def view(self, prefix: str) -> View:
-        """All keys of a namespace, or below a prefix like orders/db. It begins to read at once, see View.ready."""
+        """Opens a view of a namespace, or of a prefix such as orders/db. Loading starts immediately; see View.ready."""
         return View(self, prefix)
 
     def _call(self, method: str, path: str, body: Any = None, *, until: float) -> Tuple[Any, float]:
-        """Asks one server after the other until one answers. Returns the answer, and when it was asked for."""
+        """Tries each server in turn. Returns the first response and the time at which its request was sent."""
         for asked in itertools.count():
             now = time.monotonic()
             if now >= until or (asked and until - now < 0.1):  # too short for an answer
@@ -134,10 +134,10 @@ class Client:
             except UnavailableError:
                 if rest == 1:
                     time.sleep(max(0, min(random.uniform(0.05, 0.5), until - time.monotonic())))
-        raise UnavailableError("no server has answered in time; last trouble: " + self._trouble)
+        raise UnavailableError("no server responded in time; last error: " + self._trouble)
 
     def _try(self, method: str, path: str, body: Any = None, *, timeout: float) -> Any:
-        """Asks the server that has answered last. If it doesn't answer now, another one is asked the next time."""
+        """Sends a request to the server that last responded. After a failure, the next request uses another server."""
         server = self._servers[0]
         try:
             return self._ask(server, method, path, body, timeout)
@@ -165,16 +165,16 @@ class Client:
         except (OSError, http.client.HTTPException) as e:
             why = e.reason if isinstance(e, urllib.error.URLError) else e
             untrusted = isinstance(why, ssl.SSLCertVerificationError)
-            advice = "; give ca_file the certificate that signed the server's" if untrusted else ""
+            advice = "; set ca_file to the server's CA certificate" if untrusted else ""
             raise UnavailableError(f"{server}: {why or type(why).__name__}{advice}") from None
         if moved and 300 <= status < 400:
             there = moved.split("/api/v1/")[0]
-            raise LatchkeyError(f"{server} sends requests on to {there}: give the client that address", status)
+            raise LatchkeyError(f"{server} redirects to {there}; configure the client with that URL", status)
         try:
             found = json.loads(text or "null")
         except ValueError:
             if status < 400:
-                raise LatchkeyError(f"{server} answers something that is no JSON; is it a Latchkey server?") from None
+                raise LatchkeyError(f"{server} did not return JSON; check that it is a Latchkey server") from None
             found = None
         if status < 400:
             return found
@@ -184,7 +184,7 @@ class Client:
 
 
 def _api(clients: str, timeout: float, tls: Optional[ssl.SSLContext]) -> str:
-    """The HTTP API of a server whose client port is known, since that port tells."""
+    """Discovers the HTTP URL of a server from its client port."""
     try:
         named = urlsplit(clients)
         host = named.hostname or ""
@@ -195,24 +195,24 @@ def _api(clients: str, timeout: float, tls: Optional[ssl.SSLContext]) -> str:
     except (OSError, ValueError) as e:
         raise UnavailableError(f"{clients}: {e}") from None
     if not answer:
-        raise UnavailableError(f"{clients} does not tell where the HTTP API is: set LATCHKEY_API")
+        raise UnavailableError(f"{clients} does not report its HTTP port; set LATCHKEY_API")
     return f"{answer[1]}://{f'[{host}]' if ':' in host else host}:{answer[2]}"
 
 
 def _address(text: str) -> str:
-    """As the command line takes it: http:// may be missing, and /api/v1 be there."""
+    """Normalizes a URL like the CLI does: http:// is optional, and /api/v1 is removed."""
     if text.startswith(_CLIENTS):
         return text
     address = text.strip() if "://" in text else "http://" + text.strip()
     if not re.fullmatch(r"https?://[^/?#@\s]+(/[^?#@\s]*)?", address):
-        raise ValueError(f"'{text.rpartition('@')[2]}' is no address of an HTTP API, like http://localhost:8080")
+        raise ValueError(f"'{text.rpartition('@')[2]}' must be an HTTP API URL such as http://localhost:8080")
     return re.sub(r"(/api/v1)?/*$", "", address)
 
 
 class Lease:
-    """A held lock. Whoever has this object may use it and give the lock back, in any thread.
+    """A held lock. Any thread can use and release the lease.
 
-    What must be right even if this process stands still for a while needs the token: send it along with each write.
+    To stay safe if this process pauses, send the fencing token with each write.
     """
 
     def __init__(self, client: Client, name: str) -> None:
@@ -232,23 +232,23 @@ class Lease:
         threading.Thread(target=self._keep, name="latchkey " + name, daemon=True).start()
 
     def valid(self) -> bool:
-        """Whether the lock is surely still held. Asks no server. Once false, it stays false."""
+        """Whether the lock is known to be held. Does not contact a server. Once false, it stays false."""
         return self.remaining() > 0
 
     def remaining(self) -> float:
-        """How long the lease is sure to stay valid if no server answers any more; 0 when it is not valid."""
+        """How long the lease stays valid without another server response, or 0 if it is invalid."""
         left = self._until - time.monotonic()
         if left <= 0:
-            self._end("no server has answered in time; last trouble: " + self._client._trouble)
+            self._end("no server responded in time; last error: " + self._client._trouble)
         return 0 if self._over is not None else left
 
     def ensure_valid(self) -> None:
         """Raises LeaseLostError unless the lease is valid."""
         if not self.valid():
-            raise LeaseLostError(f"{self.name} is not held any more: {self._over or 'it was given back'}")
+            raise LeaseLostError(f"{self.name} is no longer held: {self._over or 'it was released'}")
 
     def on_lost(self, callback: Callable[[str], Any]) -> None:
-        """Calls back once with the reason if the lock is lost, in a thread of its own; never if it is given back."""
+        """Calls back once, on a separate thread, with the reason if the lock is lost. A release does not call it."""
 
         def watch() -> None:
             self._ended.wait()
@@ -258,12 +258,12 @@ class Lease:
         threading.Thread(target=watch, name="latchkey " + self.name, daemon=True).start()
 
     def release(self) -> None:
-        """Gives the lock back. Repeats that until a server confirms it or the lease is over; never raises."""
+        """Releases the lock, retrying until a server confirms or the lease expires. Never raises."""
         if self._end("") and os.getpid() == self._process:  # a forked process ends without what is its parent's
             try:
                 self._client._call("DELETE", "leases/" + self._session, until=self._until)
             except LatchkeyError as e:
-                _log.warning("%s was not given back, and ends by itself: %s", self.name, e)
+                _log.warning("cannot release %s; its lease will expire: %s", self.name, e)
 
     def __enter__(self: L) -> L:
         return self
@@ -272,11 +272,11 @@ class Lease:
         self.release()
 
     def _stand_in_queue(self, address: str, end: float) -> bool:
-        """Waits until it is granted. False if the time is over, or the session."""
+        """Waits for the grant. Returns False on timeout or session expiry."""
         while self.valid():
             left = max(0, end - time.monotonic())
-            # If the server doesn't answer in time, the same attempt finds its place in the queue again, at any server.
-            # So one that is frozen is left soon, and nobody loses his place by waiting long.
+            # After a timeout, the same attempt resumes its queue position on any server.
+            # Short requests therefore leave a paused server quickly without losing the position.
             wait = int(1000 * min(left, 15))
             wish = {"lease": self._session, "attempt": "1", "owner": self._client.owner, "waitMs": wait}
             try:
@@ -308,17 +308,17 @@ class Lease:
 
     def _keep(self) -> None:
         while not self._ended.wait(self._client.session_timeout / 3):
-            token = self.token  # an answer that was under way when the lock was granted doesn't know of it
+            token = self.token  # a response that was in flight during the grant does not list the lock
             try:
                 answer, sent = self._client._call("PUT", f"leases/{self._session}/keep-alive", until=self._until)
             except LatchkeyError as e:
                 if isinstance(e, UnavailableError) or e.status == 410:
                     self._end(str(e))
                 else:
-                    _log.error("%s can't be kept for long: %s", self.name, e)
+                    _log.error("cannot renew the lease of %s: %s", self.name, e)
                 continue
             if token and not any(int(lock["token"]) == token for lock in answer["locks"]):
-                self._end("somebody has taken it away")
+                self._end("it was force-released")
             elif self.valid():
                 self._until = sent + self._client.session_timeout
 
@@ -327,7 +327,7 @@ L = TypeVar("L", bound=Lease)
 
 
 def _take(client: Client, name: str, address: str, kind: Type[L], wait: float) -> Optional[L]:
-    """A lease, or None if it was not granted within so many seconds."""
+    """Returns a lease, or None if the lock was not granted within the timeout."""
     end = time.monotonic() + wait
     while True:
         # each has a session of its own: whatever goes wrong, nothing stays in the queue when that has ended
@@ -343,25 +343,25 @@ def _take(client: Client, name: str, address: str, kind: Type[L], wait: float) -
 
 
 class Lock:
-    """A fair lock, shared by everybody who uses the same name, and granted in the order of asking. Not reentrant."""
+    """A fair distributed lock that is granted in FIFO order. Not reentrant."""
 
     def __init__(self, client: Client, name: str) -> None:
         self.name = name
         self._client = client
 
     def acquire(self) -> Lease:
-        """Waits for the lock as long as it takes; UnavailableError if there is no server for long."""
+        """Blocks until the lock is granted. Raises UnavailableError if no server responds within `patience`."""
         lease = self.try_acquire(math.inf)
-        assert lease, "the time is never over"
+        assert lease, "the wait has no timeout"
         return lease
 
     def try_acquire(self, wait: float = 0) -> Optional[Lease]:
-        """Waits for the lock for so many seconds. None if it was not granted in time."""
+        """Waits at most the given number of seconds for the lock. Returns None on timeout."""
         return _take(self._client, self.name, "locks/acquire?lock=", Lease, wait)
 
 
 class Leader(NamedTuple):
-    """Who leads, in his own words, and the number of his term."""
+    """The owner description and epoch of a leader."""
 
     owner: str
     epoch: int
@@ -372,11 +372,11 @@ class Leadership(Lease):
 
     @property
     def epoch(self) -> int:
-        """The fencing token of this term; a later term of anybody in the same election has a greater one."""
+        """The fencing token of this term. Every later term in the same election has a greater one."""
         return self.token
 
     def resign(self) -> None:
-        """Gives the term back, as Lease.release."""
+        """Resigns leadership, like Lease.release."""
         self.release()
 
 
@@ -388,13 +388,13 @@ class Election:
         self._client = client
 
     def campaign(self) -> Leadership:
-        """Waits until it is elected, as Lock.acquire. Runs for one term: call it again after its end."""
+        """Blocks until elected, like Lock.acquire. Call it again after the term ends."""
         term = _take(self._client, self.name, "elections/campaign?election=", Leadership, math.inf)
-        assert term, "the time is never over"
+        assert term, "the wait has no timeout"
         return term
 
     def leader(self) -> Optional[Leader]:
-        """Who leads now; None if nobody does."""
+        """Returns the current leader, or None if there is none."""
         query = urlencode({"path": "/elections/" + self.name, "places": 1, "consistency": "linearizable"})
         answer, _ = self._client._call("GET", "locks?" + query, until=time.monotonic() + self._client.patience)
         for holder in (holder for queue in answer["locks"] for holder in queue["holders"]):
@@ -403,10 +403,10 @@ class Election:
 
 
 class View:
-    """All keys below a prefix, in memory and kept up to date: reading never asks a server.
+    """An in-memory copy of all keys under a prefix, kept up to date. Reads do not contact a server.
 
-    What was published together is seen together: take snapshot() once for values that belong together. Without a server
-    the last known values stay, and `state` is STALE instead of LIVE; it is LOADING at first, and CLOSED at the end.
+    Releases are applied atomically; call snapshot() once to read related values. While disconnected, the view keeps
+    the last known values and `state` is STALE instead of LIVE. It is LOADING at first, and CLOSED after close().
     """
 
     def __init__(self, client: Client, prefix: str) -> None:
@@ -425,13 +425,13 @@ class View:
         threading.Thread(target=self._follow, name="latchkey " + prefix, daemon=True).start()
 
     def ready(self, at_most: float = 10) -> View:
-        """Waits until all values have been read once, and returns this view."""
+        """Waits for the initial load and returns this view."""
         told = self._told.wait(at_most)
         if self.state == "LOADING" and self._refusal:
             raise self._refusal
         if not told:
             trouble = self._client._trouble
-            raise UnavailableError(f"{self.prefix} could not be read within {at_most} s; last trouble: {trouble}")
+            raise UnavailableError(f"{self.prefix} could not be read within {at_most} s; last error: {trouble}")
         return self
 
     @overload
@@ -441,31 +441,31 @@ class View:
     def get(self, key: str, fallback: str) -> str: ...
 
     def get(self, key: str, fallback: Optional[str] = None) -> Optional[str]:
-        """A key's value: text in UTF-8, or in UTF-16 with its mark. LatchkeyError if it is no text."""
+        """Returns a key's value, decoded as UTF-8 or as UTF-16 with a BOM. Raises LatchkeyError if it is not text."""
         text = self._texts.get(key)
         if text is None and key in self._values:
             raise LatchkeyError(self._no_text(key))
         return fallback if text is None else text
 
     def get_bytes(self, key: str) -> Optional[bytes]:
-        """A key's value as it was published."""
+        """Returns a key's raw bytes."""
         return self._values.get(key)
 
     def snapshot(self) -> Dict[str, str]:
-        """All keys whose values are text, sorted, as they were published together."""
+        """Returns a consistent copy of all text values, sorted by key."""
         return dict(self._texts)
 
     def on_change(self, listener: Callable[[Dict[str, str], Dict[str, str]], Any]) -> None:
-        """Calls back after each change with all values before and now, one call at a time."""
+        """Calls back after each change with the previous and current values, one call at a time."""
         self._listeners.append(listener)
 
     def close(self) -> None:
-        """Stops following; the values stay readable."""
+        """Stops updating the view. The last values remain readable."""
         self.state = "CLOSED"
         self._closed.set()
 
     def _no_text(self, key: str) -> str:
-        return f"{self.prefix}/{key}: its value is not text in UTF-8; get_bytes reads it"
+        return f"{self.prefix}/{key}: the value is not valid UTF-8; read it with get_bytes"
 
     def _follow(self) -> None:
         after = ""  # all up to this transaction is known
@@ -476,7 +476,7 @@ class View:
             except LatchkeyError as e:
                 self._fail(e)
             except Exception as e:
-                self._fail(LatchkeyError(f"an answer is not understood: {e!r}"))
+                self._fail(LatchkeyError(f"malformed response: {e!r}"))
 
     def _fail(self, why: LatchkeyError) -> None:
         if self.state == "LIVE" or str(why) != str(self._refusal):
@@ -504,12 +504,12 @@ class View:
             return str(news["zxid"])
         if news and (news["changes"] or news["restart"] or not after):
             return self._read() or str(news["zxid"])
-        # a server that is cut off from the others hears of no change either: is this one right that there is none?
+        # a partitioned server also reports no changes, so confirm with a linearizable read
         self._get("keys", limit=1)
         return str(news["zxid"]) if news else after
 
     def _get(self, what: str, **query: Any) -> Any:
-        """Asks for what is true now, at whatever server; None if there is no such namespace, or moment any more."""
+        """Performs a linearizable read. Returns None if the namespace or that point in its history is gone."""
         path = f"{self._address}/{what}?{urlencode({**query, 'consistency': 'linearizable'})}"
         try:
             return self._client._call("GET", path, until=time.monotonic() + self._client.patience)[0]
@@ -542,7 +542,7 @@ class View:
                 break
             page = self._get("values", prefix=self._folder, after=page["next"], at=moment)
             if page is None:
-                raise UnavailableError(f"{self.prefix} has changed too much while it was read")
+                raise UnavailableError(f"{self.prefix} changed too often while it was being read")
         self._show(values)
         return moment
 
@@ -553,7 +553,7 @@ class View:
                 texts[key] = value.decode("utf-16" if value[:2] in (b"\xff\xfe", b"\xfe\xff") else "utf-8-sig")
             except UnicodeDecodeError:
                 if self._values.get(key) != value:
-                    _log.warning("left out: %s", self._no_text(key))
+                    _log.warning("skipping %s", self._no_text(key))
         if self._closed.is_set():
             return
         before, self._values, self._texts = self._texts, values, texts

@@ -1,7 +1,7 @@
 #!/bin/sh
-# Holds a lock with nothing but curl: lock-with-curl.sh [LOCK [SECONDS [SERVER ...]]]
-# The default is the lock "samples/curl" for 5 seconds, on http://localhost:8080. Name several servers, and it goes on at
-# the next one when one does not answer. Start it twice: the second waits for the first. If the servers have users, it takes a token
+# Holds a lock using only curl: lock-with-curl.sh [LOCK [SECONDS [SERVER ...]]]
+# By default, holds "samples/curl" for 5 seconds on http://localhost:8080. With several servers, it fails over to the
+# next one. Run it in two terminals: the second waits for the first. It reads any access token
 # from LATCHKEY_TOKEN.
 set -u
 lock=${1:-samples/curl}
@@ -11,8 +11,8 @@ seconds=${2:-5}
 [ $# -ge 1 ] || set -- http://localhost:8080
 ttl_ms=10000
 
-# call SECONDS METHOD ADDRESS [BODY]: asks one server after the other until one gives an answer that is final, and leaves each
-# so many seconds for it. The one that has answered is asked first the next time.
+# call SECONDS METHOD PATH [BODY]: tries each server in turn, with a timeout of SECONDS, until one returns a final
+# response. The server that responded is tried first on the next call.
 # Leaves the status in $status and the body in $answer.
 call() {
   patience=$1 method=$2 address=$3 body=${4:-}
@@ -28,7 +28,7 @@ call() {
       answer=$(printf '%s' "$out" | sed '$d')
       case $status in
         000 | 502 | 503 | 504) ;; # not there, no leader just now, or not known whether it was done: the same again, elsewhere
-        http*) echo "$server sends requests on to ${status%/api/v1/*}: give that address" >&2 && exit 1 ;;
+        http*) echo "$server redirects to ${status%/api/v1/*}; use that URL" >&2 && exit 1 ;;
         *) return ;;
       esac
       case $servers in
@@ -37,7 +37,7 @@ call() {
     done
     sleep 1
   done
-  echo "no server answers: $servers (bin/latchkey dev starts one)" >&2
+  echo "no server is reachable: $servers (bin/latchkey dev starts one)" >&2
   exit 1
 }
 
@@ -55,10 +55,10 @@ trap 'call 5 DELETE "leases/$lease"' EXIT
 trap 'exit 130' INT TERM
 echo "lease of session $(field session), $ttl_ms ms"
 
-# the attempt tells the server that a request is the same one again, if the answer to the first was lost
+# the attempt ID makes the request idempotent, in case a response is lost
 attempt="$(hostname)-$$-$(date +%s)"
 while :; do
-  echo "asking for lock $lock"
+  echo "acquiring lock $lock"
   call 25 POST "locks/acquire/$name" \
     "{\"lease\": \"$lease\", \"attempt\": \"$attempt\", \"waitMs\": 20000, \"owner\": \"curl, process $$\"}"
   case $status in
@@ -68,7 +68,7 @@ while :; do
   esac
 done
 token=$(field token)
-echo "I hold it. Fencing token: $token"
+echo "lock acquired. Fencing token: $token"
 
 left=$seconds
 while [ "$left" -gt 0 ]; do

@@ -145,7 +145,7 @@ final class AllocationCommand extends ServersCommand {
                     machine.detach();
                 }
             } catch (AttachNotSupportedException e) {
-                throw new IOException("process " + server.pid() + " does not tell of its memory", e);
+                throw new IOException("process " + server.pid() + " does not report its memory usage", e);
             }
         }
 

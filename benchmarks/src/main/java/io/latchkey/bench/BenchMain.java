@@ -59,7 +59,8 @@ import picocli.CommandLine.ParameterException;
             "  latchkey-bench --versus-zookeeper all                  # both started here, one node each",
             "  latchkey-bench --versus-zookeeper --nodes 1,3 writes   # then three processes each",
             "  latchkey-bench --target zookeeper --against zookeeper all   # how far the figures can be trusted",
-            "  latchkey-bench --target latchkey-with-users --against latchkey writes reads   # what it costs to judge rights",
+            "  latchkey-bench --target latchkey-with-users --against latchkey writes reads   # cost of"
+                    + " permission checks",
             "  latchkey-bench --target latchkey --against etcd --nodes 3 delivery",
             "  latchkey-bench --target latchkey --against redis waiting     # which syncs each write too, on one server",
             "  latchkey-bench allocation                              # bytes that a write costs each server's heap",
@@ -99,7 +100,7 @@ public final class BenchMain implements Callable<Integer> {
             names = "--nodes",
             split = ",",
             paramLabel = "N",
-            description = "How many servers of each kind to start: 1, 3, or 1,3 for one after the other. Default: 1.")
+            description = "Number of servers of each kind: 1, 3, or 1,3 to run both. Default: 1.")
     private List<Integer> nodes = List.of(1);
 
     @Option(
@@ -165,7 +166,7 @@ public final class BenchMain implements Callable<Integer> {
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .setParameterExceptionHandler((mistake, args) -> {
                     CommandLine line = mistake.getCommandLine();
-                    line.getErr().println("latchkey-bench: " + mistake.getMessage() + " (--help tells more)");
+                    line.getErr().println("latchkey-bench: " + mistake.getMessage() + " (see --help)");
                     return line.getCommandSpec().exitCodeOnInvalidInput();
                 })
                 .setExecutionExceptionHandler((failure, line, parsed) -> {
@@ -286,7 +287,7 @@ public final class BenchMain implements Callable<Integer> {
     void measureBelow(@Nullable Path where, Measurement measurement) throws Exception {
         Path usual = dir == null ? Path.of(System.getProperty("java.io.tmpdir")) : dir;
         Path folder = where == null ? usual : where;
-        check(Files.isDirectory(folder), "--dir " + folder + " is no folder");
+        check(Files.isDirectory(folder), "--dir " + folder + " is not a directory");
         Path data = Files.createTempDirectory(folder, "latchkey-bench");
         System.out.println(MachineInfo.describe(data));
         Path javaHome = Path.of(System.getProperty("java.home"));

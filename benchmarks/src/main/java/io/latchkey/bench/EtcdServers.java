@@ -55,7 +55,8 @@ record EtcdServers(String program) implements ServerKind {
                     .lines()
                     .filter(line -> line.startsWith("etcd Version"))
                     .findFirst()
-                    .orElseThrow(() -> new IOException("'" + program + "' is not etcd: it tells no version of it"));
+                    .orElseThrow(
+                            () -> new IOException("'" + program + "' is not etcd: it does not report an etcd version"));
         }
     }
 

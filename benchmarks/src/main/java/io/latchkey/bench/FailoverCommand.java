@@ -228,7 +228,7 @@ final class FailoverCommand extends MeasuringCommand {
                 before = now;
                 TimeUnit.MILLISECONDS.sleep(CALM_MS);
             }
-            throw new IOException("nobody leads " + ensemble.describe());
+            throw new IOException(ensemble.describe() + " has no leader");
         }
 
         private static void apply(ServerProcess leader, Fault fault) throws IOException, InterruptedException {

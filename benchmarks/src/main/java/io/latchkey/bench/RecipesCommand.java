@@ -39,7 +39,7 @@ import picocli.CommandLine.Parameters;
             "Measures locks through their client libraries: lock-client on three Latchkey servers (A), and Curator's",
             "InterProcessMutex on three ZooKeeper servers (B), in turns in one run.",
             "",
-            "Cycles: each client takes and gives back a lock of its own. Hand-overs: all want the same one; the time is",
+            "Cycles: each client acquires and releases its own lock. Hand-overs: all contend for one lock; the time is",
             "from giving it back until the next client has it. Waiters: how that depends on the length of the queue.",
             "Refused: transactions of a try to take a lock that is held.",
             ""

@@ -129,8 +129,7 @@ final class ServerProcess {
             String last = out.lines()
                     .filter(line -> line.startsWith("Total"))
                     .findFirst()
-                    .orElseThrow(
-                            () -> new IOException(jcmd + " does not tell how much memory process " + pid() + " uses"));
+                    .orElseThrow(() -> new IOException(jcmd + " does not report the memory usage of process " + pid()));
             return Double.parseDouble(last.strip().split("\\s+", -1)[2]);
         }
     }

@@ -21,8 +21,8 @@ import picocli.CommandLine.Option;
 /** Measures what sessions cost that do nothing. */
 @Command(
         name = "sessions",
-        description = "Measures three servers of each kind with very many idle sessions: how fast they are opened, what"
-                + " heap each takes on all servers together, and the processor time that their pings need.")
+        description = "Measures three servers of each kind with many idle sessions: the rate of opening sessions, the"
+                + " total heap per session, and the CPU time used by heartbeats.")
 final class SessionsCommand extends ServersCommand {
     private static final int NODES = 3;
     /**
@@ -279,12 +279,12 @@ final class SessionsCommand extends ServersCommand {
             @Override
             public void onReply(
                     BenchConnection connection, BenchConnection.Request request, int error, ByteBuffer body) {
-                throw new IllegalStateException("an answer to a request that nobody has sent");
+                throw new IllegalStateException("received a response without a matching request");
             }
 
             @Override
             public void onEvent(BenchConnection connection) {
-                throw new IllegalStateException("an event that nobody waits for");
+                throw new IllegalStateException("received an unexpected event");
             }
         }
     }

@@ -39,7 +39,7 @@ final class Suite {
             case "all" -> all();
             default ->
                 throw new IllegalArgumentException(
-                        "'" + name + "' is no suite; these are: " + String.join(", ", NAMES));
+                        "unknown suite '" + name + "'; available suites: " + String.join(", ", NAMES));
         };
     }
 
@@ -122,7 +122,7 @@ final class Suite {
                 }
                 case LISTED -> c.send(DELETED, Frames.delete(entries[c.id]));
                 case DELETED -> loop.record(started[c.id]);
-                default -> throw new IllegalStateException("a reply that nobody asked for: " + request);
+                default -> throw new IllegalStateException("received an unexpected response: " + request);
             }
         }
 

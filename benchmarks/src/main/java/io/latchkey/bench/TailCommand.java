@@ -20,8 +20,8 @@ import picocli.CommandLine.Option;
 /** Lays each of the slowest writes beside the pauses of all servers, and beside the times without a free processor. */
 @Command(
         name = "tail",
-        description = "Tells what the slowest hundredth of the writes of 16 waiting clients waited for: a pause of a"
-                + " server's Java, or a processor, since everything here shares them.")
+        description =
+                "Attributes the slowest 1% of writes from 16 synchronous clients to JVM pauses or CPU contention.")
 final class TailCommand extends ServersCommand {
     private static final int CLIENTS = 16;
     private static final int BYTES = 100;

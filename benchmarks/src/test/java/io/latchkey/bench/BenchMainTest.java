@@ -33,7 +33,7 @@ class BenchMainTest {
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
                     writes                                     | give --target or --versus-zookeeper
                     --target a:1                               | name a suite: reads, mixed
-                    --target a:1 sings                         | 'sings' is no suite
+                    --target a:1 sings                         | unknown suite 'sings'
                     --target a writes                          | 'a' is not HOST:PORT
                     --target a:70000 writes                    | 'a:70000' is not HOST:PORT
                     --target a:1,,b:2 writes                   | '' is not HOST:PORT
@@ -41,7 +41,7 @@ class BenchMainTest {
                     --versus-zookeeper --nodes 2 writes        | --nodes is 1, 3 or 1,3, not 2
                     --target a:1 --rounds 0 writes             | --rounds is 1 to 1000, not 0
                     --target a:1 --seconds 60 writes           | --seconds is 0.1 to 10, not 60
-                    --target latchkey --dir /no/where writes   | --dir /no/where is no folder
+                    --target latchkey --dir /no/where writes   | --dir /no/where is not a directory
                     allocation --of etcd                       | --of is latchkey or zookeeper, not etcd
                     allocation --nodes 2                       | --nodes is 1 or 3, not 2
                     failover --kills 0 --freezes 0             | there is nothing to do
@@ -51,7 +51,7 @@ class BenchMainTest {
                     sessions --of etcd                         | --of is latchkey or zookeeper, not etcd
                     tail --nodes 5                             | --nodes is 1 or 3, not 5
                     --target redis --nodes 3 waiting           | redis is one server: --nodes 1
-                    failover --dir /no/where                   | --dir /no/where is no folder
+                    failover --dir /no/where                   | --dir /no/where is not a directory
                     --target etcd writes delivery              | with etcd, the only suites are: delivery, waiting
                     --target a:1 --against etcd all            | with etcd, the only suites are: delivery, waiting
                     --no-such-option writes                    | Unknown option

@@ -86,7 +86,7 @@ class OtherLanguagesIT {
             worker.tell("");
             worker.awaitSaid("lost it");
             assertThat(worker.awaitEnd()).as(worker.said()).isZero();
-            library.awaitSaid("lost taken/2 since somebody has taken it away");
+            library.awaitSaid("lost taken/2 since it was force-released");
         }
     }
 
@@ -121,7 +121,7 @@ class OtherLanguagesIT {
             }
             client.publish(namespace + "/after", "40").toCompletableFuture().join();
             awaitValues(both, Map.of("größe/ä b", "host-19", "after", "40"));
-            assertThat(both).allSatisfy(follower -> assertThat(follower.said()).containsPattern("left out: .*picture"));
+            assertThat(both).allSatisfy(follower -> assertThat(follower.said()).containsPattern("skipping .*picture"));
         }
     }
 
@@ -183,7 +183,7 @@ class OtherLanguagesIT {
             library.awaitSaid("has frozen");
             cluster.program(1).freeze();
             try {
-                library.awaitSaid("lost frozen since no server has answered in time");
+                library.awaitSaid("lost frozen since no server responded in time");
             } finally {
                 cluster.program(1).thaw();
             }
