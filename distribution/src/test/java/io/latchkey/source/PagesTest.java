@@ -24,6 +24,7 @@ class PagesTest {
     private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
     private static final Pattern LINK = Pattern.compile("\\]\\((?!https?:)([^)\\s#]*)(?:#([^)\\s]+))?\\)");
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ +(.+)$");
+    private static final Pattern TABLE_HEADER = Pattern.compile("(?m)^\\|.*(?=\n\\| *:?---)");
     private static final Pattern CODE = Pattern.compile("(?s)```\\w+\n(.*?)```");
     /** Of commands, settings and Java. */
     private static final Pattern COMMENT = Pattern.compile("(?m) *(# |// ).*$");
@@ -41,8 +42,10 @@ class PagesTest {
                             Stream.of(
                                             "README.md",
                                             "README.zh.md",
+                                            "CHANGELOG.md",
                                             "CONTRIBUTING.md",
                                             "SECURITY.md",
+                                            "benchmarks/results/README.md",
                                             "samples/README.md")
                                     .map(ROOT::resolve))
                     .toList();
@@ -93,6 +96,15 @@ class PagesTest {
             }
         }
         assertThat(astray).isEmpty();
+    }
+
+    @Test
+    void every_table_column_has_a_header() throws IOException {
+        for (Path page : pages()) {
+            assertThat(TABLE_HEADER.matcher(text(page)).results().map(MatchResult::group))
+                    .as("%s", ROOT.relativize(page))
+                    .noneMatch(header -> header.matches(".*\\| *\\|.*"));
+        }
     }
 
     /** Only comments are in another language. */
