@@ -115,7 +115,7 @@ public record HttpLoop(
     public void survey(ApiRequest request, Function<DataTree, Reply> reading) {
         request.answer(tree(request).compose(tree -> {
             reads.show(tree.zxid());
-            return request.context().vertx().executeBlocking(() -> reading.apply(tree), false);
+            return reads.throttled(() -> request.context().vertx().executeBlocking(() -> reading.apply(tree), false));
         }));
     }
 

@@ -7,11 +7,14 @@ import io.latchkey.zab.runtime.ZabServer.ServerState;
 import io.latchkey.zab.tree.DataTree;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /**
  * What readers by HTTP have seen of the tree, and what they wait for on one event loop. The answers of one server never
@@ -19,10 +22,14 @@ import java.util.function.BooleanSupplier;
  * moment behind. Then it waits until that view has caught up with what any loop has shown. Loop only.
  */
 public final class HttpReads implements FeedHub.Host, LoopObserver {
+    private static final int SURVEYS_MAX = 4;
+
     private final LoopView view;
     private final AtomicLong shown;
     private final Map<Promise<Void>, BooleanSupplier> waiters = new LinkedHashMap<>();
     private int needs;
+    private final Deque<Runnable> queuedSurveys = new ArrayDeque<>();
+    private int surveys;
 
     /** @param shown the newest zxid that was shown by any loop of the server */
     public HttpReads(LoopView view, AtomicLong shown) {
@@ -89,6 +96,27 @@ public final class HttpReads implements FeedHub.Host, LoopObserver {
             if (promise.future() == future) {
                 remove(promise);
             }
+        }
+    }
+
+    /**
+     * Limits how many responses workers have built, or are building, that this loop has not yet charged. Workers would
+     * otherwise outpace a busy loop and fill the heap.
+     */
+    <T> Future<T> throttled(Supplier<Future<T>> survey) {
+        Promise<T> result = Promise.promise();
+        queuedSurveys.add(() -> survey.get().andThen(result).onComplete(done -> {
+            surveys--;
+            startSurveys();
+        }));
+        startSurveys();
+        return result.future();
+    }
+
+    private void startSurveys() {
+        while (surveys < SURVEYS_MAX && !queuedSurveys.isEmpty()) {
+            surveys++;
+            queuedSurveys.remove().run();
         }
     }
 
