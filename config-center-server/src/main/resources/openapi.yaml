@@ -2599,7 +2599,7 @@ components:
         lastUsedMs: {type: [integer, "null"], format: int64, description: Start of the day (UTC) on which the token was last used. Only in lists}
         unusedDays: {type: integer, description: Number of days since the last recorded use. Only in lists}
         makerGone: {type: boolean, description: "True if the creator was deleted, disabled or is inactive. Only in lists"}
-        limited: {type: boolean, description: True if the creating token limited the lifetime. Only in the creation response}
+        limited: {type: boolean, description: True if the lifetime was shortened to that of the token used to create this one. Only in the creation response}
         token: {type: string, description: The secret. Only in the creation response}
     Decision:
       type: object
@@ -3015,7 +3015,7 @@ components:
         reviewedBecauseOf: {type: string, description: "The namespace whose review requirement also applies here, because applications read both. Absent if there is none. Ignored in requests"}
         reviewEndAskedBy: {type: string, description: The user whose request to relax review awaits confirmation by a second user. Ignored in requests}
         reviewEndAsked: {type: boolean, description: "True if the pending request disables review entirely, not only for related namespaces. Ignored in requests"}
-        override: {type: boolean, description: "In a request: relax review without a second user. Requires a comment"}
+        override: {type: boolean, description: "Request only. Disables or narrows the review requirement without a second user's confirmation. Requires a comment"}
         comment: {type: string, description: "In a request: the reason for the change"}
         releases: {type: integer, minimum: 0, maximum: 10000, description: Number of releases to retain. 0 means 1000}
         releaseDays: {type: integer, minimum: 0, maximum: 36500, description: Number of days to retain a release. 0 means unlimited}
@@ -3234,9 +3234,9 @@ components:
             clients: {type: integer, description: Client connections to this server}
             clientsMax: {type: integer}
             httpConnections: {type: integer, description: Open HTTP connections of this server}
-            httpConnectionsMax: {type: integer, description: The setting http.connectionsMax}
+            httpConnectionsMax: {type: integer, description: The http.connectionsMax setting}
             httpWaiting: {type: integer, description: Open event streams and long polls}
-            httpWaitingMax: {type: integer, description: The setting http.waitingMax}
+            httpWaitingMax: {type: integer, description: The http.waitingMax setting}
             watchBytes: {type: integer, format: int64, description: Memory of watches and subscriptions}
             watchBytesMax: {type: integer, format: int64}
             shares: {type: object, additionalProperties: {type: integer, format: int64}, description: "Heap budget in bytes, by purpose"}

@@ -17,8 +17,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, job: latchkey, instance: b}
             exp_annotations:
-              summary: b does not answer Prometheus
-              description: See whether the server runs, and why it ended. The cluster serves while a majority is connected.
+              summary: "b is down"
+              description: "Prometheus cannot scrape this server. Check that it is running, and check its log. The cluster stays available while it has a quorum."
       - {alertname: LatchkeyNotServing, eval_time: 20m}
 
   - name: a server stays down for more than a day, and comes back
@@ -33,8 +33,8 @@ tests:
         exp_alerts: &down
           - exp_labels: {severity: critical, job: latchkey, instance: a}
             exp_annotations:
-              summary: a does not answer Prometheus
-              description: See whether the server runs, and why it ended. The cluster serves while a majority is connected.
+              summary: "a is down"
+              description: "Prometheus cannot scrape this server. Check that it is running, and check its log. The cluster stays available while it has a quorum."
       - {alertname: LatchkeyDown, eval_time: 25h, exp_alerts: *down}
       - {alertname: LatchkeyDown, eval_time: 33h, exp_alerts: *down}
       - {alertname: LatchkeyDown, eval_time: 2020m}
@@ -54,8 +54,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: latchkey, instance: a}
             exp_annotations:
-              summary: a has 90% of its file descriptors in use
-              description: Before they run out, it refuses connections. Raise LimitNOFILE of the service, or see who connects so often.
+              summary: "a uses 90% of its file descriptors"
+              description: "The server rejects connections before it runs out. Raise LimitNOFILE in the systemd unit, or look for a client that leaks connections."
 
   - name: a clock is two hours off
     interval: 1m
@@ -68,8 +68,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, instance: a}
             exp_annotations:
-              summary: the clocks of a and another server differ by 2h 0m 0s
-              description: "/readyz?verbose tells of which. The leader dates changes by its own: put the wrong one right."
+              summary: "Clock skew between a and another server is 2h 0m 0s"
+              description: "See /readyz?verbose for the other server, and synchronize the clocks. Timestamps and expiry use the leader's clock."
 
   - name: a server is cut off from the others
     interval: 1m
@@ -83,16 +83,16 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, instance: a}
             exp_annotations:
-              summary: a has no leader
-              description: Writes and locks wait until a majority of the servers is connected. See which are down.
+              summary: "a has no leader"
+              description: "Writes and lock requests are blocked until a quorum of servers is connected. Check which servers are down."
       - {alertname: LatchkeyNotServing, eval_time: 13m}
       - alertname: LatchkeyNotServing
         eval_time: 20m
         exp_alerts:
           - exp_labels: {severity: critical, instance: a}
             exp_annotations:
-              summary: a does not serve clients
-              description: /readyz?verbose on its HTTP port says why.
+              summary: "a is not serving clients"
+              description: "See /readyz?verbose on its HTTP port for the reason."
 
   - name: leaders change once on a, and all the time on b, where writes are lost with them
     interval: 1m
@@ -107,15 +107,15 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, instance: b}
             exp_annotations:
-              summary: b has seen 15 leaders in 15 minutes
-              description: Look for a slow disk, a full processor or a network that breaks.
+              summary: "b has seen 15 leader changes in 15 minutes"
+              description: "Check for slow disks, CPU saturation and an unstable network."
       - alertname: LatchkeyWritesLost
         eval_time: 50m
         exp_alerts:
           - exp_labels: {severity: warning, instance: b}
             exp_annotations:
-              summary: clients of b lose writes with their leader
-              description: They don't know what became of them. See why leaders change.
+              summary: "Writes on b have an unknown outcome after leader changes"
+              description: "No acknowledged write is lost, but clients received no result for these writes. Investigate the leader changes."
 
   - name: syncs of the disk take 10 ms on a, and a second on b, which gets full too
     interval: 1m
@@ -134,15 +134,15 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, instance: b}
             exp_annotations:
-              summary: syncs of the journal take 990.1ms on b
-              description: Every write waits for them. Put the journal on a disk of its own (data.logDir).
+              summary: "Journal fsync latency is 990.1ms on b"
+              description: "Every write waits for an fsync. Move the journal to a dedicated disk (data.logDir)."
       - alertname: LatchkeyDiskNearlyFull
         eval_time: 30m
         exp_alerts:
           - exp_labels: {severity: critical, instance: b}
             exp_annotations:
-              summary: "the disk of b is nearly full: it takes no writes"
-              description: Make room. Writes are taken again by themselves.
+              summary: "b is read-only because its disk is nearly full"
+              description: "Free disk space. The server then accepts writes again automatically."
 
   - name: the disk of a hangs, and with it a has no leader; b is slow
     interval: 1m
@@ -160,8 +160,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, instance: a}
             exp_annotations:
-              summary: "the disk of a hangs: a write does not end"
-              description: Clients can write as long as the disks of a majority work. See the volume of data.dir and data.logDir.
+              summary: "A journal write has stalled on a"
+              description: "Writes continue as long as a quorum of servers has working disks. Check the volumes of data.dir and data.logDir."
       - {alertname: LatchkeyNoLeader, eval_time: 20m}
       - {alertname: LatchkeyNotServing, eval_time: 20m}
       - alertname: LatchkeyBehind
@@ -169,8 +169,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, instance: b}
             exp_annotations:
-              summary: b has been behind its leader for 1m 30s
-              description: The cluster can't do without another server meanwhile. Look for a slow disk, network or processor there.
+              summary: "b has lagged behind the leader for 1m 30s"
+              description: "Fault tolerance is reduced until the server catches up. Check its disk, network and CPU."
       - {alertname: LatchkeyDiskHangs, eval_time: 40m}
 
   - name: a has repaired its journal at its start, and b has set data aside and can't write its audit file
@@ -190,28 +190,28 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, instance: a}
             exp_annotations:
-              summary: the disk of a has lost or damaged data, which other servers have given back
-              description: Nothing is lost, but look at that disk. The log and /readyz?verbose tell more.
+              summary: "a recovered lost or corrupt data from other servers"
+              description: "No data was lost, but the disk may be failing. See the server log and /readyz?verbose."
           - &aside
             exp_labels: {severity: warning, instance: b}
             exp_annotations:
-              summary: the disk of b has lost or damaged data, which other servers have given back
-              description: Nothing is lost, but look at that disk. The log and /readyz?verbose tell more.
+              summary: "b recovered lost or corrupt data from other servers"
+              description: "No data was lost, but the disk may be failing. See the server log and /readyz?verbose."
       - {alertname: LatchkeyDamagedData, eval_time: 25h, exp_alerts: [*aside]}
       - alertname: LatchkeyAuditFile
         eval_time: 1h
         exp_alerts:
           - exp_labels: {severity: warning, instance: b}
             exp_annotations:
-              summary: b can't write its audit file
-              description: The file gets what it lacks later, as far as the servers still have it. /readyz?verbose names it and the reason.
+              summary: "b cannot write its audit log file"
+              description: "Missing records are written later if the servers still retain them. See /readyz?verbose for the file and the error."
       - alertname: LatchkeyAuditSyslog
         eval_time: 1h
         exp_alerts:
           - exp_labels: {severity: warning, instance: b}
             exp_annotations:
-              summary: b can't send its audit trail
-              description: The collector gets what it lacks later, as far as the servers still have it. /readyz?verbose tells why.
+              summary: "b cannot send its audit log to syslog"
+              description: "Missing records are sent later if the servers still retain them. See /readyz?verbose for the error."
 
   - name: the last backup is of the first hour, and every server knows it
     interval: 1m
@@ -229,8 +229,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: latchkey}
             exp_annotations:
-              summary: nobody has taken a backup for two days
-              description: See whether the job that calls 'latchkey backup' still runs.
+              summary: "No backup has been taken for two days"
+              description: "Check the job that runs 'latchkey backup'."
 
   - name: a refuses clients all the time, b did once
     interval: 1m
@@ -243,8 +243,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, instance: a}
             exp_annotations:
-              summary: a has refused clients 300 times in 5 minutes
-              description: Its log names the limit that they met. Raise it, or see who connects so often.
+              summary: "a has rejected clients 300 times in 5 minutes"
+              description: "The server log shows which limit was reached. Raise it, or look for a client that leaks connections."
 
   - name: data fill the heap, of which a has less than b, and then writes are refused everywhere
     interval: 1m
@@ -261,8 +261,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning}
             exp_annotations:
-              summary: the data take 80% of what the heap of a server can hold
-              description: Give the servers more memory (-Xmx), or delete data, before writes are refused.
+              summary: "Data uses 80% of the data limit"
+              description: "Increase the heap (-Xmx) or free memory ('latchkey memory') before writes are rejected."
       - {alertname: LatchkeyMemoryFull, eval_time: 20m}
       - {alertname: LatchkeyMemory, eval_time: 40m}
       - alertname: LatchkeyMemoryFull
@@ -270,8 +270,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical}
             exp_annotations:
-              summary: "the heap of a server can hold no more data: writes that add some are refused"
-              description: Delete data, or give the servers more memory (-Xmx), one after the other.
+              summary: "The data limit is reached, and writes that add data are rejected"
+              description: "Free memory ('latchkey memory'), or increase the heap (-Xmx) with a rolling restart."
 
   - name: one namespace grows, another one does not
     interval: 1m
@@ -288,8 +288,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: latchkey, namespace: kube, config_namespace: wild}
             exp_annotations:
-              summary: namespace wild takes 75% of the memory that one may take
-              description: At 100 percent, writes that add data to it are refused. "/readyz?verbose" says what to do.
+              summary: "Namespace wild uses 75% of its memory limit"
+              description: "At 100 percent, writes that add data to it are rejected. See /readyz?verbose for remedies."
 
   - name: clients wait for each other, and their sessions expire; every server counts all of them
     interval: 1m
@@ -308,22 +308,22 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: latchkey}
             exp_annotations:
-              summary: 2 deadlocks block client threads
+              summary: "2 deadlocks block client threads"
               description: "Run 'latchkey locks --deadlocks' to list the holders and waiters."
       - alertname: LatchkeyPossibleDeadlock
         eval_time: 30m
         exp_alerts:
           - exp_labels: {severity: warning, job: latchkey}
             exp_annotations:
-              summary: A possible deadlock has lasted more than 5 minutes
+              summary: "A possible deadlock has lasted more than 5 minutes"
               description: "Sessions wait for each other's locks, but their other threads may still be working. Run 'latchkey locks --deadlocks'."
       - alertname: LatchkeyHoldersDie
         eval_time: 30m
         exp_alerts:
           - exp_labels: {severity: warning, job: latchkey}
             exp_annotations:
-              summary: holders of locks die or stall
-              description: Their sessions expire while they hold locks. Look at the clients' machines and network.
+              summary: "Lock holders are crashing or stalling"
+              description: "Sessions are expiring while they hold locks. Check the clients' hosts, garbage collection pauses and network."
 
   - name: a certificate has 30 days, another one two
     interval: 1m
@@ -336,5 +336,5 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, instance: b, port: peers}
             exp_annotations:
-              summary: the certificate of b ends in 2d 0h 0m 0s (peers.tlsCertificate)
-              description: Put a new one in its place. The server reads it again by itself. When one for peers has ended, servers lose each other.
+              summary: "The certificate of b expires in 2d 0h 0m 0s (peers.tlsCertificate)"
+              description: "Replace the certificate file; the server reloads it automatically. Servers cannot connect to each other with an expired peer certificate."

@@ -251,7 +251,7 @@ public interface ConfigView extends AutoCloseable {
     }
 
     /**
-     * Warns publishers that nothing in the application has read a key, which usually indicates a typo. The delivery
+     * Warns publishers that the application has never read the given key, which usually indicates a typo. The delivery
      * status remains {@code applied}.
      *
      * <p>Non-blocking. Replaces an earlier report, and lasts as long as one from {@link #refuse}.

@@ -55,7 +55,7 @@ public interface DCounter {
         return add(1);
     }
 
-    /** Blocking form of {@link #compareAndSetAsync}. Fails like {@link #add}. */
+    /** Blocking form of {@link #compareAndSetAsync}. Throws the same exceptions as {@link #add}. */
     boolean compareAndSet(long expected, long value) throws InterruptedException;
 
     /** Blocking form of {@link #deleteAsync}. */

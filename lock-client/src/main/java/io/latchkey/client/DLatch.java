@@ -40,13 +40,13 @@ public interface DLatch {
     /** Deletes the latch's znode, which opens the latch. */
     CompletionStage<Void> deleteAsync();
 
-    /** Blocking form of {@link #trySetCountAsync}. Fails like {@link DCounter#add}. */
+    /** Blocking form of {@link #trySetCountAsync}. Throws the same exceptions as {@link DCounter#add}. */
     boolean trySetCount(long count) throws InterruptedException;
 
-    /** Blocking form of {@link #countDownAsync}. Fails like {@link DCounter#add}. */
+    /** Blocking form of {@link #countDownAsync}. Throws the same exceptions as {@link DCounter#add}. */
     long countDown() throws InterruptedException;
 
-    /** Blocking form of {@link #getCountAsync}. Fails like {@link DCounter#get}. */
+    /** Blocking form of {@link #getCountAsync}. Throws the same exceptions as {@link DCounter#get}. */
     long getCount() throws InterruptedException;
 
     /** Blocking form of {@link #awaitAsync}. */

@@ -116,7 +116,7 @@ public final class LockClient implements AutoCloseable {
         return locks.all(List.of(names));
     }
 
-    /** Creates a candidate in the named election. Election names follow the rules for locks, in a separate namespace. */
+    /** Creates a candidate in the named election. Election names have the same syntax as lock names and do not conflict with them. */
     public LeaderElection election(String name) {
         return new QueueElection(core, trees, terms, elections.lock(name), LeaderElection.DEFAULT_STOP_TIMEOUT);
     }
@@ -126,23 +126,23 @@ public final class LockClient implements AutoCloseable {
         return new LeaderLatch(election(name), core.callbacks());
     }
 
-    /** Returns the counter with the given name. Names follow the rules for locks, in a separate namespace. */
+    /** Returns the counter with the given name. Names have the same syntax as lock names and do not conflict with them. */
     public DCounter counter(String name) {
         return counts.counter(name);
     }
 
-    /** Returns the count-down latch with the given name. Names follow the rules for locks, in a separate namespace. */
+    /** Returns the count-down latch with the given name. Names have the same syntax as lock names and do not conflict with them. */
     public DLatch latch(String name) {
         return counts.latch(name);
     }
 
-    /** Returns the barrier with the given name. Names follow the rules for locks, in a separate namespace. */
+    /** Returns the barrier with the given name. Names have the same syntax as lock names and do not conflict with them. */
     public DBarrier barrier(String name) {
         return new NodeBarrier(core, watches, name);
     }
 
     /**
-     * Returns the double barrier with the given name. Names follow the rules for locks, in a separate namespace.
+     * Returns the double barrier with the given name. Names have the same syntax as lock names and do not conflict with them.
      *
      * @param name a name in which only the first segment may be {@code ready}
      * @param members the number of members required to enter, from 1 to 1,000. It must be the same for all members.
@@ -151,7 +151,7 @@ public final class LockClient implements AutoCloseable {
         return new NodeDoubleBarrier(core, watches, name, members);
     }
 
-    /** Returns the group with the given name. Names follow the rules for locks, in a separate namespace. */
+    /** Returns the group with the given name. Names have the same syntax as lock names and do not conflict with them. */
     public DGroup group(String name) {
         return new NodeGroup(core, trees, name);
     }

@@ -59,7 +59,7 @@ public interface MultiLease extends AutoCloseable {
     void onLost(Consumer<LossReason> callback, Executor executor);
 
     /**
-     * Releases all locks in one transaction, without blocking. Otherwise like {@link LockLease#releaseAsync}.
+     * Releases all locks in one transaction, without blocking. Otherwise behaves like {@link LockLease#releaseAsync}.
      *
      * @return a {@code CompletionStage} that completes on confirmation, with true if all locks were held until now
      */

@@ -164,7 +164,7 @@ class RevokedCertificatesTest {
                 .hasMessageContaining("absent.crl");
         assertThatThrownBy(() -> port(Files.createDirectory(dir.resolve("empty"))))
                 .hasMessageContaining("contains no CRL file");
-        assertThatThrownBy(() -> port(robot.certificate())).hasMessageContaining(robot.certificate() + " ");
+        assertThatThrownBy(() -> port(robot.certificate())).hasMessageContaining(robot.certificate() + ": ");
         assertThatThrownBy(() -> port(Files.createFile(dir.resolve("nothing.crl"))))
                 .hasMessageContaining("contains no CRL in PEM or DER format");
         Path forged = Files.write(dir.resolve("forged.crl"), TestRevocations.of(namesake, TOMORROW));

@@ -95,7 +95,7 @@ public final class AccessCommand extends CommandGroup {
                 "  latchkey access status --api https://a:8080,https://b:8080,https://c:8080    query all servers",
                 "  latchkey access status -o json",
                 "",
-                "Exit codes: 0 authentication is required, 8 anonymous access is allowed, 1 failure, 2 usage error,"
+                "Exit codes: 0 the port requires authentication, 8 anonymous access is allowed, 1 failure, 2 usage error,"
                         + " 5 no server reachable."
             })
     static final class Status extends ClientPortCommand {

@@ -321,7 +321,7 @@ public final class UsersCommand extends CommandGroup {
                 confirmation.require(
                         this,
                         "sign out " + name + " and the linked accounts " + others
-                                + "? If they belong to different people, unlink them with: latchkey users set NAME --same-as NAME.");
+                                + "? If they belong to different people, cancel and remove the link by linking the user to itself: latchkey users set NAME --same-as NAME.");
             }
             JsonNode answer = send(
                     "POST",

@@ -64,8 +64,7 @@ public final class MembersCommand extends ApiCommand {
     @Command(
             name = "add",
             description = {
-                "Add members, or change their address, kind or weight.%nStart a new server first, with a"
-                        + " peers.servers that lists it and the existing members. It becomes a voter once it has caught up."
+                "Add members, or change their address, kind or weight.%nStart a new server first, listing it and the existing members in peers.servers. It becomes a voter once it has caught up."
             },
             footer = {
                 "  latchkey members add 4=d.example:2888",

@@ -151,7 +151,7 @@ public final class RestoreCommand extends PrintingCommand {
                 names = "--only",
                 paramLabel = "KEY",
                 description =
-                        "Restore only this key, NAMESPACE/FOLDER/ or NAMESPACE into the running cluster, as a release. Data"
+                        "Publish the backed-up values of one key, key prefix (NAMESPACE/FOLDER/) or namespace to the running cluster. Data"
                                 + " directories are not touched.")
         private @Nullable String only;
 

@@ -211,8 +211,8 @@ public final class LocksCommand extends ApiCommand {
             say(more + " more waiters; use --limit to show them");
         }
         if (lock.path("mixed").asBoolean()) {
-            say("kazoo and other clients share this lock; kazoo can hold it at the same time as the holder above"
-                    + " unless its lock is created with extra_lock_patterns=[\"-lock-\", \"__WRIT__\", \"__READ__\"]");
+            say(
+                    "kazoo and other clients share this lock; mutual exclusion is not guaranteed unless the kazoo lock is created with extra_lock_patterns=[\"-lock-\", \"__WRIT__\", \"__READ__\"]");
         }
     }
 

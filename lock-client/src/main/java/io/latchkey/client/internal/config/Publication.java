@@ -60,8 +60,7 @@ public final class Publication {
     /** Removes a key; completes on the loop with whether it existed. */
     public static CompletableFuture<Boolean> remove(ClientCore core, KeyPath key, PublishOptions options) {
         if (options.expectedVersion() == ABSENT) {
-            throw new IllegalArgumentException(
-                    "cannot remove key " + key.key() + " with the condition that it does not exist");
+            throw new IllegalArgumentException("cannot remove key " + key.key() + " with PublishOptions.ifAbsent()");
         }
         CompletableFuture<Boolean> removed = new CompletableFuture<>();
         KeyWrites writes = new KeyWrites(core, key, options);
