@@ -1,5 +1,7 @@
 package io.latchkey.server.access;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.Request;
 import io.latchkey.zab.tree.ZNode;
@@ -44,6 +46,13 @@ public final class AccessTree {
      */
     private static final String CANDIDATES = "candidates";
 
+    /**
+     * Parsed roles by the identity of their immutable znode. Without it, each change to a user, role or token would
+     * parse the rules of all roles again on every event loop.
+     */
+    private static final Cache<ZNode, Role> PARSED_ROLES =
+            Caffeine.newBuilder().weakKeys().executor(Runnable::run).build();
+
     private @Nullable ZNode aboveRoot;
     private @Nullable ZNode root;
     private List<ZNode> sources = List.of();
@@ -77,7 +86,21 @@ public final class AccessTree {
     static AccessRights read(DataTree tree) {
         Map<String, User> users = all(tree, USERS, AccessTree::user);
         ProviderAccounts.join(tree, users);
-        return new AccessRights(users, all(tree, ROLES, AccessTree::role), all(tree, TOKENS, AccessTree::token));
+        return new AccessRights(users, roles(tree), all(tree, TOKENS, AccessTree::token));
+    }
+
+    private static Map<String, Role> roles(DataTree tree) {
+        Map<String, Role> roles = new HashMap<>();
+        ZNode parent = tree.node(ROLES);
+        if (parent != null) {
+            for (String name : parent.childNames()) {
+                ZNode node = parent.child(name);
+                if (node != null && node.data() != null) {
+                    roles.put(name, PARSED_ROLES.get(node, key -> role(name, Objects.requireNonNull(json(key)))));
+                }
+            }
+        }
+        return roles;
     }
 
     private static <T> Map<String, T> all(DataTree tree, String path, BiFunction<String, JsonObject, T> reader) {

@@ -54,6 +54,19 @@ class TokenFamiliesTest {
     }
 
     @Test
+    void a_change_parses_only_the_roles_that_it_modified() {
+        change(change -> change.put(new Role("team", List.of(Rule.parse("read orders/")))));
+        Role parsed = AccessTree.read(leader.tree()).role("team");
+
+        make(token("a", "", "ben", 0));
+        assertThat(AccessTree.read(leader.tree()).role("team")).isNotNull().isSameAs(parsed);
+
+        Role changed = new Role("team", List.of(Rule.parse("read billing/")));
+        change(change -> change.put(changed));
+        assertThat(AccessTree.read(leader.tree()).role("team")).isEqualTo(changed);
+    }
+
+    @Test
     void a_token_ends_with_all_that_came_of_it_when_its_time_is_over() {
         make(token("a", "", "ben", NOW_MS + 5), token("other", "", "ben", 0));
         make(token("b", "", "token a", 0)); // as earlier releases allowed
