@@ -63,6 +63,7 @@
     <picocli.version>4.7.7</picocli.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
     <java-diff-utils.version>4.18</java-diff-utils.version>
+    <re2j.version>1.8</re2j.version>
     <kotlinx-collections-immutable.version>0.5.2</kotlinx-collections-immutable.version>
     <lz4-java.version>1.15.0</lz4-java.version>
     <jspecify.version>1.0.1</jspecify.version>
@@ -240,6 +241,11 @@
         <groupId>io.github.java-diff-utils</groupId>
         <artifactId>java-diff-utils</artifactId>
         <version>${java-diff-utils.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.google.re2j</groupId>
+        <artifactId>re2j</artifactId>
+        <version>${re2j.version}</version>
       </dependency>
       <dependency>
         <groupId>org.jspecify</groupId>

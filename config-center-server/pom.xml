@@ -91,7 +91,6 @@
       <!-- linear-time evaluation of schema patterns on which the JDK's engine backtracks excessively -->
       <groupId>com.google.re2j</groupId>
       <artifactId>re2j</artifactId>
-      <version>1.8</version>
     </dependency>
     <dependency>
       <!-- tokens that a provider has signed -->
