@@ -47,6 +47,8 @@ class DoorsTest extends WithUsers {
                     .put("entry", "x")
                     .put("token", "1")
                     .put("reason", "to see"),
+            "POST /memory/free",
+            new JsonObject().put("namespace", "orders").put("dryRun", true),
             "POST /tree/copy",
             new JsonObject().put("from", "/app/x").put("to", "/app/y"));
 

@@ -269,7 +269,7 @@ class InspectTest {
         assertThat(strange.err()).contains("such as 3:1042 or 0x300000412");
         CliRun large = run("inspect", "show", "4294967296:1", data.toString());
         assertThat(large.exitCode()).isEqualTo(ExitCode.USAGE);
-        assertThat(large.err()).contains("at most 4294967295");
+        assertThat(large.err()).contains("must not exceed 4294967295");
         CliRun above = run("inspect", "list", dir.toString());
         assertThat(above.err()).contains("is not a data directory; use " + data);
         CliRun nothing = run(

@@ -19,7 +19,7 @@ import picocli.CommandLine;
 class SeenVersionsOfCommandsTest {
     private static final String READS = """
             access explain, access status, audit, backup, completion, config, delivery, diff, drafts diff, drafts list, encrypt, export,
-            export zookeeper, get, gray list, history, inspect diff, inspect list, inspect show, inspect verify, locks, ls, memory,
+            export zookeeper, get, gray list, history, inspect diff, inspect list, inspect show, inspect verify, locks, ls,
             release, releases, roles list, search, status, sync, tokens list, users list, watch
             """;
 

@@ -83,6 +83,6 @@ class AuditCommandTest {
         assertThat(time.exitCode()).isEqualTo(ExitCode.USAGE);
         assertThat(time.err()).contains("invalid time 'yesterday'; use an age such as 2d");
         assertThat(run("audit", "--action", "remove").err()).contains("valid actions: make, change, delete");
-        assertThat(run("audit", "--key", "orders/pool.max").err()).contains("stands alone, without --key");
+        assertThat(run("audit", "--key", "orders/pool.max").err()).contains("as an argument, without --key");
     }
 }

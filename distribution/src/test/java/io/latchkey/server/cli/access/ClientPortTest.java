@@ -143,7 +143,7 @@ class ClientPortTest {
                 .contains("the client port is still open")
                 .doesNotContain("latchkey login");
         assertThat(ann("", "access", "explain", "ben", "write", "orders/a").err())
-                .contains("on the client port, unauthenticated clients can also read and change all configuration");
+                .contains("on the client port, unauthenticated clients can also read and write all configuration");
     }
 
     @Test
@@ -184,7 +184,7 @@ class ClientPortTest {
                 .isNotNull();
         CliRun status = ann("", "access", "status");
         assertThat(status.exitCode()).isZero();
-        assertThat(status.out()).contains("is shut", "/mine");
+        assertThat(status.out()).contains("requires authentication", "/mine");
         assertThat(ann("", "access", "close", "--yes").out()).contains("already requires authentication");
 
         CliRun opened = ann("", "access", "open", "--yes", "-o", "json");

@@ -118,8 +118,11 @@ class BackupKeysTest {
         server.done("put", "odd/db/url", "1");
         String file = backup("odd.backup");
         refused(server.run("restore", file, "--only", "none"), ExitCode.NOT_FOUND, "no namespace 'none'", "odd");
-        refused(server.run("restore", file, "--only", "odd/db"), ExitCode.NOT_FOUND, "no key odd/db, but db/url");
-        refused(server.run("restore", file, "--only", ""), ExitCode.USAGE, "names no namespace");
+        refused(
+                server.run("restore", file, "--only", "odd/db"),
+                ExitCode.NOT_FOUND,
+                "no key odd/db; it contains db/url");
+        refused(server.run("restore", file, "--only", ""), ExitCode.USAGE, "is not a valid namespace");
         refused(server.run("restore", file, "--only", "odd/db/url", "--prune"), ExitCode.USAGE, "is a key");
         refused(
                 server.run("restore", file, "--only", "odd", "--replace"),

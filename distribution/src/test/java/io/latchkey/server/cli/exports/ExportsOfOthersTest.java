@@ -97,7 +97,8 @@ class ExportsOfOthersTest {
         assertThatThrownBy(() -> apollo(files, null, "", "")).hasMessageContaining("--env DEV");
         assertThatThrownBy(() -> apollo(files, KeyName.parsePrefix("new"), "", "PRO"))
                 .hasMessageContaining("bill, shop");
-        assertThatThrownBy(() -> apollo(files, SHOP, "shop/UAT", "")).hasMessageContaining("nothing of that");
+        assertThatThrownBy(() -> apollo(files, SHOP, "shop/UAT", ""))
+                .hasMessageContaining("nothing in the export matches");
         assertThatThrownBy(() -> apollo(files, KeyName.parsePrefix("shop/db/"), "shop/PRO/default/db", ""))
                 .hasMessageContaining("latchkey import shop+db FILE");
     }

@@ -181,7 +181,10 @@ class FilesInAndOutTest {
                 .contains("- red/db/url");
         assertThat(server.done("apply", "-f", folder.toString(), "--prune")).contains("red release 2, 2 keys");
         assertThat(server.run("get", "red/db/url").exitCode()).isEqualTo(ExitCode.NOT_FOUND);
-        failed(server.run("apply", "-f", files("flat", Map.of("a", "1")).toString()), ExitCode.FAILED, "no folder");
+        failed(
+                server.run("apply", "-f", files("flat", Map.of("a", "1")).toString()),
+                ExitCode.FAILED,
+                "no namespace directories");
     }
 
     @Test

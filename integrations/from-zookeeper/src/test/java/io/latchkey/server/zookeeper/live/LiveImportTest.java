@@ -274,7 +274,7 @@ class LiveImportTest {
                 slow.heal();
                 entered.set(true);
                 Waiting.get(done);
-                assertThat(said).contains("ZooKeeper answers");
+                assertThat(said).contains("ZooKeeper is responding again");
             }
         }
     }
@@ -292,7 +292,7 @@ class LiveImportTest {
         entered.set(true);
         try (LiveImport copy = copy(ClientOptions.builder("127.0.0.1:" + stock.port()), true, false)) {
             assertThatThrownBy(copy::run)
-                    .hasMessageContaining("ZooKeeper refuses /hidden (NO_AUTH)")
+                    .hasMessageContaining("ZooKeeper rejected /hidden (NO_AUTH)")
                     .hasMessageContaining("--super-file");
         }
         theirs.delete("/hidden", -1);
