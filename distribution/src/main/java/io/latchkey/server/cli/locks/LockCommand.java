@@ -43,7 +43,7 @@ import picocli.CommandLine.Parameters;
             "  latchkey lock deploy --timeout 30s -- sh -c 'echo $LATCHKEY_FENCING_TOKEN'",
             "  latchkey lock catalog --shared -- ./export.sh       with a shared (read) lock",
             "  latchkey lock stock --and invoice -- ./book.sh      acquire both atomically",
-            "  latchkey lock deploy --server db1:2182 --ca ca.crt --token-file token -- ./deploy.sh",
+            "  latchkey lock deploy --server db1:2182 --ca ca.crt -- ./deploy.sh",
             "",
             "Exit codes: COMMAND's own, or 1 cannot run COMMAND, 2 usage error, 5 no server reachable, 6 lock"
                     + " not acquired, 7 lock lost."
