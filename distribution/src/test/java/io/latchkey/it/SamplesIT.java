@@ -190,12 +190,12 @@ class SamplesIT {
     void members_of_a_double_barrier_begin_and_end_together() throws Exception {
         try (Program first = sample("shift", "double-barrier", "--seconds", "0", "--wait", LONG)) {
             first.awaitSaid("waiting for 2 members");
-            assertThat(first.said()).doesNotContain("IN:");
+            assertThat(first.said()).doesNotContain("ENTERED:");
             Attendance second = client.doubleBarrier("samples/shift", 2)
                     .enter(Waiting.DEADLINE)
                     .orElseThrow();
             first.awaitSaid("done; waiting");
-            assertThat(first.said()).contains("IN:").doesNotContain("OUT:");
+            assertThat(first.said()).contains("ENTERED:").doesNotContain("LEFT:");
             assertThat(second.leave(Waiting.DEADLINE)).isTrue();
             first.awaitSaid("LEFT: all members have finished.");
             assertThat(first.awaitEnd()).isZero();

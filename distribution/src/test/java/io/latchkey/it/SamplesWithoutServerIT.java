@@ -39,7 +39,7 @@ class SamplesWithoutServerIT {
         // one after another: each has some seconds to find the server, also on a busy machine
         Program writer = brief("WRITING", "rwlock", "write", "--seconds", LONG);
         Program multi = brief("all locks acquired", "multilock", "--seconds", LONG);
-        Program shift = brief("IN:", "double-barrier", "--members", "1", "--seconds", LONG);
+        Program shift = brief("ENTERED:", "double-barrier", "--members", "1", "--seconds", LONG);
         Program counter = brief("my number: 2", "counter", "--seconds", LONG);
         Program latch = brief("waiting for 1", "latch", "wait", "--count", "1", "--seconds", LONG);
         Program worker = brief("step 1", "barrier", "work", "--seconds", LONG);

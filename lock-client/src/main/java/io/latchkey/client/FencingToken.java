@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  * <p>The value is the zxid of the transaction that created the holder's queue entry, and is constant for the whole
  * hold. Entries are granted strictly in that order, so each later grant has a higher value. Because zxids order all
  * transactions of the cluster, this holds across deletion of the lock's znode, leader changes and restarts. ZooKeeper
- * clients see the value as the entry's {@code czxid}.
+ * clients see the value as the entry's creation zxid.
  *
  * @param lock the name of the lock, or {@code /elections/} followed by the name of an election. Tokens of different
  *     locks are not comparable.

@@ -18,10 +18,13 @@ import org.jspecify.annotations.Nullable;
  * after the handshake, so clients that connect and then say nothing would not be counted. Loop only.
  */
 final class TlsHandshake {
-    private static final byte[] NO_HTTP =
-            ("HTTP/1.1 400 Bad Request\r\nContent-Type: text/plain\r\nConnection: close\r\n\r\n"
-                            + "This port serves the ZooKeeper protocol over TLS. Send HTTP requests to http.port.\n")
-                    .getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] NO_HTTP = """
+            HTTP/1.1 400 Bad Request\r
+            Content-Type: text/plain\r
+            Connection: close\r
+            \r
+            This port serves the ZooKeeper protocol over TLS. Send HTTP requests to http.port.
+            """.getBytes(StandardCharsets.US_ASCII);
 
     private TlsHandshake() {}
 

@@ -46,7 +46,7 @@ class SignInIT extends WithBrowser {
         browser.fill("dialog input[name=password]", PASSWORD);
         browser.fill("dialog input[name=again]", "another horse");
         browser.press(Keys.ENTER);
-        browser.see("dialog .banner.bad", "differ");
+        browser.see("dialog .banner.bad", "do not match");
         browser.seeNoMore("#open-port", ""); // without users, each port is open
         browser.fill("dialog input[name=again]", PASSWORD);
         browser.press(Keys.ENTER);
@@ -424,7 +424,7 @@ class SignInIT extends WithBrowser {
                 "const make = URL.createObjectURL; URL.createObjectURL = blob => { window.saved = blob; return make(blob); };");
         browser.click("#audit-download");
         browser.click("#audit-csv");
-        browser.see(".toast", "Saved: ");
+        browser.see(".toast", "Exported ");
         assertThat((String) browser.run(
                         "return new TextDecoder('utf-8', { ignoreBOM: true }).decode(await saved.arrayBuffer())"))
                 .startsWith("\ufeffWhen,Who,From,")
