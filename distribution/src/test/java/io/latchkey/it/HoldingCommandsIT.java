@@ -60,7 +60,7 @@ class HoldingCommandsIT {
     void a_clamped_session_timeout_is_reported() throws Exception {
         Ended run = shell.run("lock", "it/clamped", "--session", "59m", "--", "true");
         assertThat(run.exitCode()).isZero();
-        assertThat(run.said()).contains("--session 59m is outside the range that the server allows");
+        assertThat(run.said()).contains("--session 3540s is outside the range that the server allows");
     }
 
     @Test

@@ -69,6 +69,15 @@ public final class LeaderLatch implements AutoCloseable {
     }
 
     /**
+     * Returns why the last attempt to join the election failed, for example because a permission is missing, or empty
+     * once the next attempt has started. The latch logs the failure and keeps retrying, so {@link #await()} keeps
+     * blocking.
+     */
+    public Optional<Throwable> failure() {
+        return election.failure();
+    }
+
+    /**
      * Blocks until this latch leads.
      *
      * @throws IllegalStateException if the latch is not started, or is closed before it leads

@@ -503,6 +503,12 @@ class ElectionTest extends OnBench {
                 Collections.singletonList(new ACL(mayNotAdd, ZooDefs.Ids.ANYONE_ID_UNSAFE)),
                 CreateMode.PERSISTENT);
         LeaderElection joined = bench.direct().election("captain");
+        try (LeaderLatch latch = bench.direct().leaderLatch("captain")) {
+            latch.start();
+            until(
+                    "the latch reports the denial",
+                    () -> latch.failure().toString().contains("NO_AUTH"));
+        }
         try (LogOfClass log = new LogOfClass(QueueElection.class)) {
             joined.join(new Diary(), ForkJoinPool.commonPool());
             Set<Throwable> failures = Collections.newSetFromMap(new IdentityHashMap<>());

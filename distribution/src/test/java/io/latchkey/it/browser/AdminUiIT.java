@@ -151,7 +151,7 @@ class AdminUiIT extends WithBrowser {
         browser.see("main .banner", "version 2");
         browser.seeWritten("mine");
         browser.click("main .banner button");
-        browser.see("dialog .banner", "Version 2");
+        browser.see("dialog .banner", "version 2");
         browser.screenshot("conflict");
         browser.click("#keep-mine");
         browser.seeDiff("theirs", "mine");

@@ -147,13 +147,13 @@ class SignInIT extends WithBrowser {
         assertThat(send("PUT", "namespaces/bank/settings", "{\"review\": true}", administrator()))
                 .isEqualTo(200);
         openAs("ann", PASSWORD, "config/bank");
-        browser.see("main .badge", "review");
+        browser.see("main .badge", "approval required");
         endReviews();
         browser.see(".toast", "when a second user makes the same request");
         openAs("bea", PASSWORD, "config/bank");
         endReviews();
         browser.see(".toast", "were saved");
-        browser.seeNoMore("main .badge", "review");
+        browser.seeNoMore("main .badge", "approval required");
     }
 
     @Test

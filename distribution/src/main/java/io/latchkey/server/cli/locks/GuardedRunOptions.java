@@ -66,7 +66,7 @@ final class GuardedRunOptions {
             converter = DurationText.class,
             defaultValue = "10s",
             description =
-                    "Session timeout. The lock is released after this long without a heartbeat. Default: ${DEFAULT-VALUE}.")
+                    "Session timeout. The lock is released after this long without a heartbeat. Servers allow 4s to 40s by default. Default: ${DEFAULT-VALUE}.")
     private Duration session = Duration.ofSeconds(10);
 
     @Option(
@@ -125,7 +125,7 @@ final class GuardedRunOptions {
     /** Describes a failed or lost connection, with advice. */
     static CliFailure unavailable(Throwable cause) {
         String why = String.valueOf(cause.getMessage());
-        if (why.contains(NOT_ALLOWED)) {
+        if (isDenied(why)) {
             return notGranted(cause);
         }
         if (why.contains(REFUSED)) {
@@ -140,14 +140,16 @@ final class GuardedRunOptions {
                 ? ApiClient.whatHelps(why)
                 : why.contains("unknown host")
                         ? "; check the host name in --server"
-                        : "; set the address with --server, or start a local server with bin/latchkey dev";
+                        : why.contains("closed by the server")
+                                ? "; check that --server is a client port, and add --tls if it is the TLS port"
+                                : "; set the address with --server, or start a local server with bin/latchkey dev";
         return new CliFailure(ExitCode.UNAVAILABLE, why + advice);
     }
 
     /** Describes a lock request that a reachable server rejected. */
     static CliFailure notGranted(Throwable cause) {
         String why = String.valueOf(cause.getMessage());
-        String advice = why.contains(NOT_ALLOWED)
+        String advice = isDenied(why)
                 ? refusal()
                 : why.contains(READ_ONLY)
                         ? ": the server is read-only because its disk is nearly full; free disk space, or choose another --server"
@@ -157,7 +159,11 @@ final class GuardedRunOptions {
 
     private static String refusal() {
         return ": your roles do not permit this, or you are not authenticated (--token-file, --user or latchkey login);"
-                + " see 'latchkey access explain USER lock NAME'";
+                + " a lock requires the rule 'lock NAME', and an election the rule 'lock election:NAME'";
+    }
+
+    private static boolean isDenied(String why) {
+        return why.contains(NOT_ALLOWED) || why.contains("SIGN_IN_REQUIRED");
     }
 
     /** Leaves a margin, because part of the session timeout may have elapsed when this process dies. */
@@ -176,11 +182,15 @@ final class GuardedRunOptions {
         LockClient client = open(client(atMost), say);
         Duration granted = client.sessionTimeout().orElse(session);
         if (granted.toMillis() != session.toMillis()) {
-            say.accept("--session " + DurationText.of(session.toMillis())
-                    + " is outside the range that the server allows; using " + DurationText.of(granted.toMillis()));
+            say.accept("--session " + exact(session) + " is outside the range that the server allows; using "
+                    + exact(granted));
             session = granted;
         }
         return client;
+    }
+
+    private static String exact(Duration time) {
+        return time.toMillis() % 1_000 == 0 ? time.toSeconds() + "s" : time.toMillis() + "ms";
     }
 
     private LockClient open(ClientOptions options, Consumer<String> say) throws InterruptedException {
