@@ -346,7 +346,7 @@ class FullEpochsIT {
             cluster.program(node).awaitEnd();
             String data = cluster.dataDir(node).toString();
             assertThat(Ended.alone(dir, List.of("inspect", "verify", data)).said())
-                    .startsWith("sound: ");
+                    .startsWith("OK: ");
             assertThat(latchkey("inspect", "list", data))
                     .containsPattern("snapshot-000000[0-9a-f]{2}ffffff[0-9a-f]{2} +\\d+:4294967[012]\\d\\d ");
             long full = first + node; // one after another

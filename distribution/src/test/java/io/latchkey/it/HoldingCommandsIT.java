@@ -119,7 +119,7 @@ class HoldingCommandsIT {
         cluster.kill(IntStream.of(1));
         try (Program early = shell.begin(
                 "lock", "it/early", "--timeout", "5m", "--", "sh", "-c", "echo token=$LATCHKEY_FENCING_TOKEN")) {
-            early.awaitSaid("cannot open a session on");
+            early.awaitSaid("no response from");
             cluster.startMissing();
             early.awaitSaid("token=");
             assertThat(early.awaitEnd()).isZero();
