@@ -244,7 +244,9 @@ class AccessCommandsIT {
         assertThat(run(asked("ls", "--cert", authority)))
                 .startsWith("1 ")
                 .contains(authority + " must contain a private key, but contains a certificate");
-        assertThat(run(asked("ls", "--cert", password))).startsWith("1 ").contains(password + " can't be read");
+        assertThat(run(asked("ls", "--cert", password)))
+                .startsWith("1 ")
+                .contains("cannot read certificates or a key from " + password);
         assertThat(run(asked("ls", "--cert", dir.resolve("absent"))))
                 .startsWith("1 ")
                 .contains("file not found");

@@ -130,7 +130,7 @@ class ArchiveIT {
         try (Program server =
                 latchkey("server", "--data-dir", data, "--client-port", Ports.free(), "--http-port", Ports.free())) {
             assertThat(server.awaitEnd()).isEqualTo(1);
-            assertThat(server.said()).contains("latchkey.lock: permission denied, it belongs to root", "chown");
+            assertThat(server.said()).contains("latchkey.lock: permission denied, the file is owned by root", "chown");
         }
     }
 

@@ -427,7 +427,7 @@ class SignInIT extends WithBrowser {
         browser.see(".toast", "Exported ");
         assertThat((String) browser.run(
                         "return new TextDecoder('utf-8', { ignoreBOM: true }).decode(await saved.arrayBuffer())"))
-                .startsWith("\ufeffWhen,Who,From,")
+                .startsWith("\ufeffTime,User,IP address,")
                 .contains(",ann,127.0.0.1,http,")
                 .doesNotContain("orders/proxied");
     }
