@@ -49,7 +49,7 @@ class CommandsIT {
         String script = "\"$@\" | gzip | gzip -d | \"$1\" \"$2\" \"$3\" restore - --data-dir " + restored;
         try (Program saved = shell.within(script, "backup", "-")) {
             assertThat(saved.awaitEnd()).as(saved.said()).isZero();
-            assertThat(saved.said()).contains("are in " + restored);
+            assertThat(saved.said()).contains(" into " + restored);
         }
     }
 
@@ -248,8 +248,8 @@ class CommandsIT {
             for (String queue : List.of("/locks/it/kazoo", "/elections/it-kazoo")) {
                 kazoo.create().withMode(CreateMode.EPHEMERAL_SEQUENTIAL).forPath(queue + "/6ce2149b__lock__");
             }
-            holder.awaitSaid("kazoo uses /locks/it/kazoo too");
-            leader.awaitSaid("kazoo uses /elections/it-kazoo too");
+            holder.awaitSaid("kazoo client also uses /locks/it/kazoo");
+            leader.awaitSaid("kazoo client also uses /elections/it-kazoo");
         }
     }
 

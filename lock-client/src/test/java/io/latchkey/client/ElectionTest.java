@@ -503,12 +503,6 @@ class ElectionTest extends OnBench {
                 Collections.singletonList(new ACL(mayNotAdd, ZooDefs.Ids.ANYONE_ID_UNSAFE)),
                 CreateMode.PERSISTENT);
         LeaderElection joined = bench.direct().election("captain");
-        try (LeaderLatch latch = bench.direct().leaderLatch("captain")) {
-            latch.start();
-            until(
-                    "the latch reports the denial",
-                    () -> latch.failure().toString().contains("NO_AUTH"));
-        }
         try (LogOfClass log = new LogOfClass(QueueElection.class)) {
             joined.join(new Diary(), ForkJoinPool.commonPool());
             Set<Throwable> failures = Collections.newSetFromMap(new IdentityHashMap<>());
@@ -524,6 +518,21 @@ class ElectionTest extends OnBench {
                             "cannot join election captain; retrying:"
                                     + " lock captain: the server returned NO_AUTH (permission denied)",
                             "rejoined election captain");
+        }
+    }
+
+    @Test
+    void a_latch_reports_why_it_cannot_join() throws Exception {
+        ACL readOnly = new ACL(ZooDefs.Perms.READ | ZooDefs.Perms.ADMIN, ZooDefs.Ids.ANYONE_ID_UNSAFE);
+        ZooKeeper owner = bench.zooKeeper();
+        owner.create("/elections", null, Collections.singletonList(readOnly), CreateMode.PERSISTENT);
+        try (LeaderLatch latch = bench.direct().leaderLatch("denied")) {
+            latch.start();
+            until(
+                    "the latch reports the denial",
+                    () -> latch.failure().toString().contains("NO_AUTH"));
+            owner.setACL("/elections", ZooDefs.Ids.OPEN_ACL_UNSAFE, -1);
+            until("the latch leads", latch::hasLeadership);
         }
     }
 

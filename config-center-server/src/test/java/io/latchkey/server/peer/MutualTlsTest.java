@@ -129,7 +129,7 @@ class MutualTlsTest extends OnSockets {
             Waiting.until("the refusal is logged", () -> log.messages().stream().anyMatch(REFUSED.and(dialed)));
             assertThat(log.messages().stream().filter(REFUSED))
                     .allSatisfy(
-                            line -> assertThat(line).contains(ours.certificate().toString(), "which ends 20"));
+                            line -> assertThat(line).contains(ours.certificate().toString(), "which expires at 20"));
         }
     }
 

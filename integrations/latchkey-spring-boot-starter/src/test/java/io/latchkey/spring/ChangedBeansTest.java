@@ -104,7 +104,7 @@ class ChangedBeansTest {
         assertThat(pool.getMaxSize()).isEqualTo(20);
         assertThat(List.copyOf(lines.list))
                 .map(ILoggingEvent::getFormattedMessage)
-                .filteredOn(line -> line.contains("refused"))
+                .filteredOn(line -> line.contains("was rejected"))
                 .singleElement()
                 .asString()
                 .contains("latchkey:shop/pool/max-size", "'pool.max-size'", "int")

@@ -113,6 +113,6 @@ class LatchkeyPropertiesTest {
                 .hasMessageContaining("latchkey.password");
         assertThatThrownBy(() -> bound(Map.of("latchkey.user", "ann", "latchkey.token", "lk_1"))
                         .clientOptions())
-                .hasMessageContaining("both set");
+                .hasMessageContaining("mutually exclusive");
     }
 }

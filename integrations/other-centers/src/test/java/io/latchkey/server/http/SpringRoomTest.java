@@ -137,7 +137,7 @@ class SpringRoomTest {
         assertThat(server.get("/spring/texts/default/main/deep.conf").statusCode())
                 .isEqualTo(200);
         for (String whole : List.of("texts-prod.yml", "main/texts-prod.properties")) {
-            assertThat(server.get("/spring/" + whole).body()).contains("ask /spring/shop/prod");
+            assertThat(server.get("/spring/" + whole).body()).contains("for example /spring/shop/prod");
         }
     }
 
