@@ -104,7 +104,7 @@ public record ServerStatus(
         return limits;
     }
 
-    /** Releases before level 3 do not report a level, but can be told apart by the fields of their status. */
+    /** Releases before level 3 do not report a level, so it is inferred from the fields of their status. */
     private static int inferredLevel(JsonObject json) {
         if (!json.getBoolean("users", false)) {
             return 0;

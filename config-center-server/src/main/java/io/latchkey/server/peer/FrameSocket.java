@@ -42,7 +42,7 @@ final class FrameSocket extends ChannelInboundHandlerAdapter implements FrameDec
     static String reason(Throwable e) {
         for (Throwable each = e; each != null; each = each.getCause()) {
             if (each instanceof NotSslRecordException) {
-                return "the peer does not use TLS"; // the message of the exception has bytes that a stranger has sent
+                return "the peer does not use TLS"; // the exception message contains untrusted bytes
             }
             if (each instanceof ClosedChannelException || isReset(each)) {
                 return CLOSED;
