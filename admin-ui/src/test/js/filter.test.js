@@ -1,16 +1,16 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import { found, narrowed } from '../../main/resources/admin-ui/js/logic/filter.js';
+import { matches, filterLocks } from '../../main/resources/admin-ui/js/logic/filter.js';
 
 const entry = (/** @type {string} */ owner) => ({ owner, session: '0x1' });
 const locks = [
   { path: '/locks/orders/42', name: 'orders/42', holders: [entry('Mary')], queue: ['a', 'b', 'c', 'Billing-7'].map(entry) },
   { path: '/locks/report', name: 'report', holders: [entry('Tom')], queue: [] },
 ];
-const names = (/** @type {string} */ wanted) => narrowed(locks, wanted, 3).map(lock => lock.name);
+const names = (/** @type {string} */ wanted) => filterLocks(locks, wanted, 3).map(lock => lock.name);
 
 test('a part of a name is enough, in any case', () => {
-  assert.ok(found(' ORD', 'orders') && found('') && found('', undefined) && !found('x', undefined, 'orders'));
+  assert.ok(matches(' ORD', 'orders') && matches('') && matches('', undefined) && !matches('x', undefined, 'orders'));
   assert.deepEqual(names('ORDERS'), ['orders/42']);
   assert.deepEqual(names('tom'), ['report']);
   assert.deepEqual(names(''), ['orders/42', 'report']);
@@ -19,6 +19,6 @@ test('a part of a name is enough, in any case', () => {
 
 test('who waits far behind is shown with his place', () => {
   assert.deepEqual(names('billing'), ['orders/42']);
-  assert.deepEqual(narrowed(locks, 'billing', 3)[0].queue.map(e => e.place), [1, 2, 3, 4]);
-  assert.deepEqual(narrowed(locks, '', 3)[0].queue.map(e => e.place), [1, 2, 3]);
+  assert.deepEqual(filterLocks(locks, 'billing', 3)[0].queue.map(e => e.place), [1, 2, 3, 4]);
+  assert.deepEqual(filterLocks(locks, '', 3)[0].queue.map(e => e.place), [1, 2, 3]);
 });

@@ -1,20 +1,20 @@
 import assert from 'node:assert/strict';
 import test, { beforeEach, mock } from 'node:test';
-import { Hub } from '../../main/resources/admin-ui/js/stream/hub.js';
+import { StreamHub } from '../../main/resources/admin-ui/js/stream/hub.js';
 
 // Node has no EventSource of its own, and the hub asks for this constant alone.
 Object.assign(globalThis, { EventSource: { CLOSED: 2 } });
 
 /** @type {Map<string, any>} the open streams, by namespace */
 const open = new Map();
-/** @type {Hub} */
+/** @type {StreamHub} */
 let hub;
 
 beforeEach(() => {
   mock.timers.reset();
   mock.timers.enable({ apis: ['setTimeout', 'setInterval', 'Date'] });
   open.clear();
-  hub = new Hub(namespace => {
+  hub = new StreamHub(namespace => {
     const source = Object.assign(new EventTarget(), { readyState: 1, close: () => open.delete(namespace) });
     open.set(namespace, source);
     return /** @type {any} */ (source);

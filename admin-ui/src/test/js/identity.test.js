@@ -23,7 +23,7 @@ const server = async (/** @type {string} */ path, /** @type {{method: string, bo
 Object.assign(globalThis, { fetch: server, localStorage: { getItem: () => 'en' }, addEventListener: () => {} });
 const js = '../../main/resources/admin-ui/js';
 // by a name that the compiler does not follow: it would want types of all that these know
-const { signIn, outside } = await import(`${js}/identity.js`);
+const { signIn, signInNeeded } = await import(`${js}/identity.js`);
 const api = await import(`${js}/api.js`);
 
 /** Lets everything happen that can happen by itself. */
@@ -38,10 +38,10 @@ beforeEach(async () => {
 test('what was refused is repeated when the reader has signed in again', async () => {
   const all = Promise.all([api.namespaces(), api.createNamespace('orders')]);
   await settled();
-  assert.deepEqual([outside.value, asked], [true, ['GET null', 'PUT null']]);
+  assert.deepEqual([signInNeeded.value, asked], [true, ['GET null', 'PUT null']]);
   await signIn('ann', 'secret');
   await all;
-  assert.deepEqual([outside.value, asked.slice(2)], [false, ['GET ann', 'PUT ann']]);
+  assert.deepEqual([signInNeeded.value, asked.slice(2)], [false, ['GET ann', 'PUT ann']]);
 });
 
 test('a change that one reader wanted is not made in the name of another', async () => {
@@ -57,5 +57,5 @@ test('who has signed in elsewhere meanwhile is not asked', async () => {
   const reading = api.namespaces();
   cookie = 'ann';
   await reading;
-  assert.deepEqual([outside.value, asked], [false, ['GET null', 'GET ann']]);
+  assert.deepEqual([signInNeeded.value, asked], [false, ['GET null', 'GET ann']]);
 });

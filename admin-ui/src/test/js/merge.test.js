@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import { changes, isMarked, merge } from '../../main/resources/admin-ui/js/logic/merge.js';
+import { diffLines, hasConflictMarkers, merge } from '../../main/resources/admin-ui/js/logic/merge.js';
 
 /** @param {[base: string, theirs: string, mine: string]} texts */
 const merged = ([base, theirs, mine]) => {
@@ -18,9 +18,9 @@ test('changes of both are merged line by line', () => {
 test('where both changed the same lines both versions stand between marks', () => {
   const text = '<<<<<<< theirs\nb\n=======\nc\n>>>>>>> mine\n';
   assert.equal(merged(['a', 'b', 'c']), `1:${text}`);
-  assert.ok(isMarked(text));
-  for (const left of ['a\n=======\r\nb', '>>>>>>> main', '<<<<<<<\na']) assert.ok(isMarked(left));
-  for (const none of ['a <<<<<<< b', 'A title\n========\n', '<<<<<<<<<']) assert.ok(!isMarked(none));
+  assert.ok(hasConflictMarkers(text));
+  for (const left of ['a\n=======\r\nb', '>>>>>>> main', '<<<<<<<\na']) assert.ok(hasConflictMarkers(left));
+  for (const none of ['a <<<<<<< b', 'A title\n========\n', '<<<<<<<<<']) assert.ok(!hasConflictMarkers(none));
 });
 
 test('two insertions at one place are a conflict, since nobody knows their order', () => {
@@ -46,7 +46,7 @@ test('changes turn one text into the other', () => {
   const [a, b] = [[...'abcabba'], [...'cbabac']];
   const result = [];
   let at = 0;
-  for (const change of changes(a, b)) {
+  for (const change of diffLines(a, b)) {
     result.push(...a.slice(at, change.from), ...change.lines);
     at = change.to;
   }

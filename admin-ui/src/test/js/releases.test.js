@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import { audienceOf, choiceOf, inShort, isEverybody, isNobody, NOTHING_CHOSEN, ruleFor, withTwins } from '../../main/resources/admin-ui/js/logic/audience.js';
+import { audienceOf, choiceOf, describeAudience, isEverybody, isNobody, NOTHING_CHOSEN, ruleFor, withTwins } from '../../main/resources/admin-ui/js/logic/audience.js';
 import { blame } from '../../main/resources/admin-ui/js/logic/blame.js';
-import { circle } from '../../main/resources/admin-ui/js/logic/circle.js';
+import { cycleLayout } from '../../main/resources/admin-ui/js/logic/wait-cycle.js';
 import { heldVersion, labelsOf } from '../../main/resources/admin-ui/js/logic/delivery.js';
 import { formatOf } from '../../main/resources/admin-ui/js/logic/formats.js';
-import { tidied } from '../../main/resources/admin-ui/js/logic/tidy.js';
-import { keysOf, planOf, releasesOf } from '../../main/resources/admin-ui/js/logic/plan.js';
+import { formatDocument } from '../../main/resources/admin-ui/js/logic/format-document.js';
+import { pathsToKeys, planOf, splitIntoReleases } from '../../main/resources/admin-ui/js/logic/plan.js';
 import { ownerOf } from '../../main/resources/admin-ui/js/logic/znode.js';
 
 const text = (/** @type {string} */ value) => ({ value, encoding: 'utf-8' });
@@ -15,7 +15,7 @@ test('to whom a change goes is all until somebody chooses less', () => {
   assert.ok(isEverybody(audienceOf(NOTHING_CHOSEN)));
   const some = audienceOf({ percent: '10', labels: { zone: 'a', stage: '' }, addresses: '10.0.0.1, 10.1.0.0/16' });
   assert.deepEqual(some, { percent: 10, labels: { zone: 'a' }, addresses: ['10.0.0.1', '10.1.0.0/16'] });
-  assert.equal(inShort(some), '10 %, zone=a, 10.0.0.1, 10.1.0.0/16');
+  assert.equal(describeAudience(some), '10 %, zone=a, 10.0.0.1, 10.1.0.0/16');
   assert.deepEqual(audienceOf(choiceOf(some)), some);
   assert.ok(!isEverybody(some));
 });
@@ -24,7 +24,7 @@ test('who is ticked gets a rule that is for nobody else, if there is one', () =>
   const on = (/** @type {string} */ address, /** @type {Record<string, string>} */ labels) => ({ address, labels });
   const [a, b, c, d] = [on('10.0.0.1', { zone: 'x' }), on('10.0.0.2', { zone: 'x' }), on('10.0.0.2', { zone: 'y', canary: '1' }), on('10.0.0.2', { zone: 'y' })];
   const all = [a, b, c, d];
-  const ruleOf = (/** @type {typeof all} */ ...chosen) => inShort(audienceOf(ruleFor(chosen, all).choice));
+  const ruleOf = (/** @type {typeof all} */ ...chosen) => describeAudience(audienceOf(ruleFor(chosen, all).choice));
   assert.equal(ruleOf(a), '10.0.0.1');
   assert.equal(ruleOf(a, b), 'zone=x');
   assert.equal(ruleOf(c), 'canary=1');
@@ -66,32 +66,32 @@ test('a key is what its settings say, then what its name says', () => {
 });
 
 test('a document is only formatted if it stays what it was', () => {
-  assert.equal(tidied('json', '{"a":[1,"x  y"]}'), '{\n  "a": [\n    1,\n    "x  y"\n  ]\n}\n');
-  assert.equal(tidied('json', '{"a":12345678901234567890}'), null); // a number that JavaScript can't hold
-  assert.equal(tidied('json', '{"a":1,"a":2}'), null); // a name that is there twice
-  assert.equal(tidied('json', '{"a":'), null);
+  assert.equal(formatDocument('json', '{"a":[1,"x  y"]}'), '{\n  "a": [\n    1,\n    "x  y"\n  ]\n}\n');
+  assert.equal(formatDocument('json', '{"a":12345678901234567890}'), null); // a number that JavaScript can't hold
+  assert.equal(formatDocument('json', '{"a":1,"a":2}'), null); // a name that is there twice
+  assert.equal(formatDocument('json', '{"a":'), null);
 });
 
 test('YAML and XML keep their comments, numbers, texts and line ends', () => {
-  assert.equal(tidied('yaml', '# top\r\na:   1.10 # why\r\nb:\r\n    - {c:  12345678901234567890}\r\n'),
+  assert.equal(formatDocument('yaml', '# top\r\na:   1.10 # why\r\nb:\r\n    - {c:  12345678901234567890}\r\n'),
     '# top\r\na: 1.10 # why\r\nb:\r\n  - { c: 12345678901234567890 }\r\n');
-  assert.equal(tidied('yaml', 's: |\n   keep\n     this\n---\nt:  *none\n'), null); // names what isn't there
-  assert.equal(tidied('yaml', 's: |\n   keep\n     this\n---\nt:  on\n'), 's: |\n  keep\n    this\n---\nt: on\n');
-  assert.equal(tidied('xml', '<?xml version="1.0"?><a b="1>2"><c/><!-- x --><d>text <b>x</b></d><e>  <f/></e></a>'),
+  assert.equal(formatDocument('yaml', 's: |\n   keep\n     this\n---\nt:  *none\n'), null); // names what isn't there
+  assert.equal(formatDocument('yaml', 's: |\n   keep\n     this\n---\nt:  on\n'), 's: |\n  keep\n    this\n---\nt: on\n');
+  assert.equal(formatDocument('xml', '<?xml version="1.0"?><a b="1>2"><c/><!-- x --><d>text <b>x</b></d><e>  <f/></e></a>'),
     '<?xml version="1.0"?>\n<a b="1>2">\n  <c/>\n  <!-- x -->\n  <d>text <b>x</b></d>\n  <e>\n    <f/>\n  </e>\n</a>\n');
-  assert.equal(tidied('xml', '<a xml:space="preserve"> <b/> </a>\n'), '<a xml:space="preserve"> <b/> </a>\n');
-  for (const wrong of ['<a><b></a>', '<a></a></b>', '<a>', 'a < b']) assert.equal(tidied('xml', wrong), null);
+  assert.equal(formatDocument('xml', '<a xml:space="preserve"> <b/> </a>\n'), '<a xml:space="preserve"> <b/> </a>\n');
+  for (const wrong of ['<a><b></a>', '<a></a></b>', '<a>', 'a < b']) assert.equal(formatDocument('xml', wrong), null);
 });
 
 test('XML that never ends what it begins is refused at once', () => {
   // who looks for the end from each beginning anew needs hours for this
-  for (const begun of ['<!--a', '<![CDATA[', '<?a ', '<!a [', '<a b="', '<a ']) assert.equal(tidied('xml', begun.repeat(300_000)), null);
+  for (const begun of ['<!--a', '<![CDATA[', '<?a ', '<!a [', '<a b="', '<a ']) assert.equal(formatDocument('xml', begun.repeat(300_000)), null);
 });
 
 test('files become keys, without what systems leave behind', () => {
-  assert.deepEqual(keysOf(['conf/app.yaml', 'conf/db/url', 'conf/.DS_Store', 'conf/db/'], true).map(([, key]) => key), ['app.yaml', 'db/url']);
-  assert.deepEqual(keysOf(['__MACOSX/x', 'db/url'], false), [['db/url', 'db/url']]);
-  assert.deepEqual(keysOf([], true), []);
+  assert.deepEqual(pathsToKeys(['conf/app.yaml', 'conf/db/url', 'conf/.DS_Store', 'conf/db/'], true).map(([, key]) => key), ['app.yaml', 'db/url']);
+  assert.deepEqual(pathsToKeys(['__MACOSX/x', 'db/url'], false), [['db/url', 'db/url']]);
+  assert.deepEqual(pathsToKeys([], true), []);
 });
 
 test('a plan has what changes first', () => {
@@ -108,17 +108,17 @@ test('a znode leads to the key or the lock that it belongs to', () => {
 
 test('arrows of a circle lead from one to the next and leave both free', () => {
   const room = { width: 400, height: 200, gap: 40 };
-  const [first, second] = circle(2, room);
+  const [first, second] = cycleLayout(2, room);
   assert.ok(first.x < second.x);
   assert.ok(first.from.x > first.x && first.to.x < second.x);
   assert.notEqual(Math.round(first.bend.y), Math.round(second.bend.y));
-  for (const point of circle(5, room)) assert.ok(point.x >= 39 && point.x <= 361 && point.y >= 39 && point.y <= 161);
+  for (const point of cycleLayout(5, room)) assert.ok(point.x >= 39 && point.x <= 361 && point.y >= 39 && point.y <= 161);
 });
 
 test('what is too much for one release takes several', () => {
   const steps = (/** @type {number} */ count, /** @type {number} */ bytes) => planOf(new Map(), new Map(Array.from({ length: count }, (_, i) => [`key-${i}`, text('x'.repeat(bytes))])));
-  assert.deepEqual(releasesOf(steps(1000, 10)).map(part => part.length), [1000]);
-  assert.deepEqual(releasesOf(steps(3, 1_000_000)).map(part => part.length), [1, 1, 1]);
-  assert.equal(releasesOf(steps(5000, 10)).flat().length, 5000);
-  assert.deepEqual(releasesOf([]), []);
+  assert.deepEqual(splitIntoReleases(steps(1000, 10)).map(part => part.length), [1000]);
+  assert.deepEqual(splitIntoReleases(steps(3, 1_000_000)).map(part => part.length), [1, 1, 1]);
+  assert.equal(splitIntoReleases(steps(5000, 10)).flat().length, 5000);
+  assert.deepEqual(splitIntoReleases([]), []);
 });

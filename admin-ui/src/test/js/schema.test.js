@@ -1,40 +1,40 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import { inJson, inYaml, ITEM } from '../../main/resources/admin-ui/js/logic/place.js';
+import { jsonContext, yamlContext, ITEM } from '../../main/resources/admin-ui/js/logic/cursor-context.js';
 import { membersAt, valuesAt } from '../../main/resources/admin-ui/js/logic/schema.js';
 
 /** The place of the bar in a text. */
-const at = (/** @type {typeof inJson} */ find, /** @type {string} */ text) => {
+const at = (/** @type {typeof jsonContext} */ find, /** @type {string} */ text) => {
   const place = find(text.replace('|', ''), text.indexOf('|'));
   return place && [place.path.map(step => (step === ITEM ? '[]' : String(step))).join('.'), place.isName ? 'name' : 'value',
     text.replace('|', '').slice(place.from, place.to), [...place.names].join()];
 };
 
 test('where somebody types in JSON', () => {
-  assert.deepEqual(at(inJson, '{"a": 1, "b|"}'), ['', 'name', '"b"', 'a']);
-  assert.deepEqual(at(inJson, '{|\n "a": 1, "b": 2}'), ['', 'name', '', 'a,b']);
-  assert.deepEqual(at(inJson, '{"s": {"po|\n "t": 2}, "u": 1}'), ['s', 'name', '"po', '']);
-  assert.deepEqual(at(inJson, '{"s": {"level": |}}'), ['s.level', 'value', '', 'level']);
-  assert.deepEqual(at(inJson, '{"s": [{"level": "in|fo"}]}'), ['s.[].level', 'value', '"info"', 'level']);
-  assert.deepEqual(at(inJson, '["a", |]'), ['[]', 'value', '', '']);
-  assert.deepEqual(at(inJson, '|'), ['', 'value', '', '']);
-  for (const nothing of ['{"a" |', '{"a": 1 | }', '{"a": {} |, "b": 1}']) assert.equal(at(inJson, nothing), null);
+  assert.deepEqual(at(jsonContext, '{"a": 1, "b|"}'), ['', 'name', '"b"', 'a']);
+  assert.deepEqual(at(jsonContext, '{|\n "a": 1, "b": 2}'), ['', 'name', '', 'a,b']);
+  assert.deepEqual(at(jsonContext, '{"s": {"po|\n "t": 2}, "u": 1}'), ['s', 'name', '"po', '']);
+  assert.deepEqual(at(jsonContext, '{"s": {"level": |}}'), ['s.level', 'value', '', 'level']);
+  assert.deepEqual(at(jsonContext, '{"s": [{"level": "in|fo"}]}'), ['s.[].level', 'value', '"info"', 'level']);
+  assert.deepEqual(at(jsonContext, '["a", |]'), ['[]', 'value', '', '']);
+  assert.deepEqual(at(jsonContext, '|'), ['', 'value', '', '']);
+  for (const nothing of ['{"a" |', '{"a": 1 | }', '{"a": {} |, "b": 1}']) assert.equal(at(jsonContext, nothing), null);
 });
 
 test('where somebody types in YAML', () => {
   const text = 'server:\n  port: 1\n  # remark\n  log: &\ntext: |\n  server:\n';
-  assert.deepEqual(at(inYaml, 'server:\n  port: 1\n  |\n  log: x\n'), ['server', 'name', '', 'port,log']);
-  assert.deepEqual(at(inYaml, 'server:\n  port: 1\n|\nother: 1'), ['', 'name', '', 'server,other']);
-  assert.deepEqual(at(inYaml, 'server:\n  po|'), ['server', 'name', 'po', '']);
-  assert.deepEqual(at(inYaml, 'server:\n  po|rt: 1'), ['server', 'name', 'port', '']);
-  assert.deepEqual(at(inYaml, 'server:\n  level: in| # why\n'), ['server.level', 'value', 'in', 'level']);
-  assert.deepEqual(at(inYaml, 'server:\n  level: |\n'), ['server.level', 'value', '', 'level']);
-  assert.deepEqual(at(inYaml, 'all:\n- name: a\n  |\n- name: b\n'), ['all.[]', 'name', '', 'name']);
-  assert.deepEqual(at(inYaml, 'all:\n  - na|\n'), ['all.[]', 'name', 'na', '']);
-  assert.deepEqual(at(inYaml, 'a: 1\n---\n|'), ['', 'name', '', '']);
-  assert.equal(at(inYaml, `${text.replace('|', '>')}  a|`), null); // within a text
-  assert.equal(at(inYaml, 'a:|'), null);
-  assert.equal(at(inYaml, '# a|'), null);
+  assert.deepEqual(at(yamlContext, 'server:\n  port: 1\n  |\n  log: x\n'), ['server', 'name', '', 'port,log']);
+  assert.deepEqual(at(yamlContext, 'server:\n  port: 1\n|\nother: 1'), ['', 'name', '', 'server,other']);
+  assert.deepEqual(at(yamlContext, 'server:\n  po|'), ['server', 'name', 'po', '']);
+  assert.deepEqual(at(yamlContext, 'server:\n  po|rt: 1'), ['server', 'name', 'port', '']);
+  assert.deepEqual(at(yamlContext, 'server:\n  level: in| # why\n'), ['server.level', 'value', 'in', 'level']);
+  assert.deepEqual(at(yamlContext, 'server:\n  level: |\n'), ['server.level', 'value', '', 'level']);
+  assert.deepEqual(at(yamlContext, 'all:\n- name: a\n  |\n- name: b\n'), ['all.[]', 'name', '', 'name']);
+  assert.deepEqual(at(yamlContext, 'all:\n  - na|\n'), ['all.[]', 'name', 'na', '']);
+  assert.deepEqual(at(yamlContext, 'a: 1\n---\n|'), ['', 'name', '', '']);
+  assert.equal(at(yamlContext, `${text.replace('|', '>')}  a|`), null); // within a text
+  assert.equal(at(yamlContext, 'a:|'), null);
+  assert.equal(at(yamlContext, '# a|'), null);
 });
 
 test('what a schema says of a place', () => {

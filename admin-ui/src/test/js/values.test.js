@@ -1,15 +1,15 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import { link, parse } from '../../main/resources/admin-ui/js/logic/address.js';
+import { link, parseRoute } from '../../main/resources/admin-ui/js/logic/routes.js';
 import { fromBytes, lineEnd, toBytes } from '../../main/resources/admin-ui/js/logic/content.js';
 import * as drafts from '../../main/resources/admin-ui/js/logic/draft.js';
-import { verdict } from '../../main/resources/admin-ui/js/logic/health.js';
+import { clusterHealth } from '../../main/resources/admin-ui/js/logic/health.js';
 
 test('an address leads back to its page, and one that was cut off to an explanation', () => {
-  assert.deepEqual(parse(link('config', 'a b', 'x/y?#ä')).rest, ['a b', 'x/y?#ä']);
-  assert.equal(parse('').page, 'home');
-  assert.equal(parse('#/tree?path=%2Fa').query.get('path'), '/a');
-  assert.equal(parse('#/config/%E0%A4%A').page, 'broken');
+  assert.deepEqual(parseRoute(link('config', 'a b', 'x/y?#ä')).rest, ['a b', 'x/y?#ä']);
+  assert.equal(parseRoute('').page, 'home');
+  assert.equal(parseRoute('#/tree?path=%2Fa').query.get('path'), '/a');
+  assert.equal(parseRoute('#/config/%E0%A4%A').page, 'broken');
 });
 
 test('values come back byte for byte, text or not', () => {
@@ -31,7 +31,7 @@ test('lines end as they all do, or with the newline alone', () => {
 test('a draft names the version that it was made of until the reader decides', () => {
   const one = { version: 1, value: 'a\nb\n', encoding: 'utf-8' };
   const two = { version: 2, value: 'A\nb\n', encoding: 'utf-8' };
-  const draft = drafts.edited(drafts.draftOf(one), { value: 'a\nB\n', encoding: 'utf-8' });
+  const draft = drafts.withContent(drafts.draftOf(one), { value: 'a\nB\n', encoding: 'utf-8' });
   assert.ok(drafts.isEdited(draft) && !drafts.isEdited(drafts.draftOf(one)));
   assert.equal(draft.base.version, 1);
   assert.deepEqual([drafts.keepMine(draft, two).base.version, drafts.keepMine(draft, two).value], [2, 'a\nB\n']);
@@ -45,10 +45,10 @@ test('the badge says the worst that is known', () => {
   const server = (/** @type {number} */ serverId, state = 'up', kind = 'VOTER') => ({ serverId, state, kind, role: 'FOLLOWING' });
   const status = { serverId: 1, serving: true, readOnly: false, role: 'LEADING', servers: [server(1), server(2)] };
   const word = (changes = {}, error = /** @type {Error|null} */ (null)) =>
-    verdict({ ...status, ...changes }, error).word;
+    clusterHealth({ ...status, ...changes }, error).word;
   assert.equal(word(), 'serving');
-  assert.equal(verdict(null, null).word, 'asking');
-  assert.equal(verdict(status, new Error()).word, 'unreachable');
+  assert.equal(clusterHealth(null, null).word, 'asking');
+  assert.equal(clusterHealth(status, new Error()).word, 'unreachable');
   assert.equal(word({}, Object.assign(new Error(), { status: 403 })), 'hidden');
   assert.equal(word({ serving: false, readOnly: true }), 'looking');
   assert.equal(word({ readOnly: true, servers: [server(2, 'down')] }), 'disk');

@@ -27,7 +27,7 @@ const CARRY = {
   discardDraft: [() => api.discardDraft('ns', 'key', 7), match],
   approve: [() => api.approve('ns', [{ key: 'key', version: 7 }]), () => `"${sent.body.drafts[0].version}"`],
   changeAudience: [() => api.changeAudience('ns', 1, 7, { percent: 10 }), () => `"${sent.body.version}"`],
-  settle: [() => api.settle('ns', { version: 7 }), () => `"${sent.body.version}"`],
+  saveSettings: [() => api.saveSettings('ns', { version: 7 }), () => `"${sent.body.version}"`],
   putUser: [() => api.putUser('ann', { version: 7 }), () => `"${sent.body.version}"`],
   putRole: [() => api.putRole('team', [], 7), () => `"${sent.body.version}"`],
   putMember: [() => api.putMember(4, 7, {}), match],
@@ -38,7 +38,7 @@ const CARRY = {
 
 /** Those whose caller gives the versions in what he wishes, and those that replace nothing newer, each with the reason. */
 const OTHERS = {
-  publishAll: 'ifVersion of each change, version of each draft',
+  publishRelease: 'ifVersion of each change, version of each draft',
   startGray: 'ifVersion of each change',
   promoteGray: 'versions of the keys',
   restore: 'versions of the keys',
@@ -51,12 +51,12 @@ const OTHERS = {
   removeUser: 'whoever it is now is to go',
   signOutUser: 'whoever it is now is to go',
   removeRole: 'refused while somebody has the role',
-  makeToken: 'makes a new one',
+  createToken: 'makes a new one',
   revokeToken: 'a token never changes',
   signIn: 'changes nothing of others',
   signOut: 'changes nothing of others',
-  enterCluster: 'changes nothing of others',
-  leaveCluster: 'changes nothing of others',
+  signInToCluster: 'changes nothing of others',
+  signOutOfCluster: 'changes nothing of others',
   changePassword: 'names the old password',
   transferLeadership: 'names who is to lead, whoever does now',
   endSession: 'a session is never another one',
@@ -80,5 +80,5 @@ test('no change is forgotten here', async () => {
     try { await ask('a', 'b', 'c'); } catch { /* it needs other arguments, and has sent nothing */ }
     if (sent.method !== 'GET') forgotten.push(name);
   }
-  assert.deepEqual(forgotten.filter(name => !['call', 'once', 'administer'].includes(name)), []);
+  assert.deepEqual(forgotten.filter(name => !['call', 'send', 'callAsAdmin'].includes(name)), []);
 });

@@ -1,18 +1,18 @@
 // The frame around the pages: navigation, search, how the cluster is, messages.
 import { html, render, useEffect, useState } from '../vendor/ui.js';
-import { begin, me, outside } from './identity.js';
-import { language, speak, t } from './i18n.js';
-import { health, link, route, showTheme, toast, toasts, watchCluster } from './state.js';
-import { Account } from './parts/account.js';
-import { AdminKey } from './parts/adminkey.js';
-import { Choices } from './parts/choices.js';
-import { Icon } from './parts/icon.js';
-import { Popup } from './parts/popup.js';
-import { SignIn } from './parts/signin.js';
-import { Skeleton } from './parts/skeleton.js';
-import { OpenPort } from './access/port.js';
-import { BrokenPage } from './pages/broken.js';
-import { FindButton, Search } from './search/search.js';
+import { initIdentity, me, signInNeeded } from './identity.js';
+import { language, setLanguage, t } from './i18n.js';
+import { health, link, route, applyTheme, toast, toasts, watchCluster } from './state.js';
+import { Account } from './components/account.js';
+import { AdminKeyPrompt } from './components/admin-key-prompt.js';
+import { Preferences } from './components/preferences.js';
+import { Icon } from './components/icon.js';
+import { Popup } from './components/popup.js';
+import { SignIn } from './components/sign-in.js';
+import { Skeleton } from './components/skeleton.js';
+import { OpenPortWarning } from './access/client-port.js';
+import { NotFoundPage } from './pages/not-found.js';
+import { SearchButton, Search } from './search/search.js';
 
 /** Each is fetched when somebody is about to see it. */
 const PAGES = {
@@ -20,7 +20,7 @@ const PAGES = {
   config: () => import('./pages/config.js').then(m => m.ConfigPage),
   locks: () => import('./pages/locks.js').then(m => m.LocksPage),
   sessions: () => import('./pages/sessions.js').then(m => m.SessionsPage),
-  tree: () => import('./pages/tree.js').then(m => m.TreePage),
+  tree: () => import('./pages/znodes.js').then(m => m.ZnodesPage),
   access: () => import('./pages/access.js').then(m => m.AccessPage),
 };
 /** Addresses that people may have kept. */
@@ -48,47 +48,47 @@ function usePage(name) {
   useEffect(() => {
     if (known) PAGES[name]().then(Page => setGot({ name, Page }), e => toast(e.message, 'bad'));
   }, [name]);
-  if (!known) return BrokenPage;
+  if (!known) return NotFoundPage;
   return got && got.name === name ? got.Page : null;
 }
 
 function App() {
   const page = FORMER[route.value.page] ?? route.value.page;
   const Page = usePage(page);
-  useEffect(() => { watchCluster(); }, [outside.value]);
+  useEffect(() => { watchCluster(); }, [signInNeeded.value]);
   const { level, word } = health.value;
   return html`
     <a class="skip" href="#content" onClick=${toContent}>${t('skip')}</a>
     <header class="top">
       <a class="brand" href=${link('home')} aria-label="Latchkey"><img src="favicon.svg" alt="" /><span>Latchkey</span></a>
       <${Navigation} page=${page} />
-      <${FindButton} />
+      <${SearchButton} />
       <${Health} />
       <${Account} />
-      <${Popup} id="choices" icon="settings" label=${t('choices')}><${Choices} /></${Popup}>
+      <${Popup} id="choices" icon="settings" label=${t('choices')}><${Preferences} /></${Popup}>
     </header>
     <main id="content" tabindex="0">
       ${Page ? html`<${Page} />` : html`<div class="page"><${Skeleton} /></div>`}
     </main>
     ${/* at the foot: above, it would push what somebody is about to click from under his pointer */
       level === 'bad' && html`<div class="banner bad foot" role="alert">${t(`health.${word}.long`)}</div>`}
-    ${page === 'home' && html`<${OpenPort} />`}
+    ${page === 'home' && html`<${OpenPortWarning} />`}
     <div class="toasts" role="status" aria-live="polite">
       ${toasts.value.map(x => html`<div key=${x.id} class="toast ${x.kind}"><${Icon} name=${x.kind === 'bad' ? 'error' : 'check'} />${x.text}</div>`)}
     </div>
     <${Search} />
-    <${AdminKey} />`;
+    <${AdminKeyPrompt} />`;
 }
 
 /** Who has not been let in yet gets nothing but the sign-in page; later it stands in front of what he was at. */
-const Root = () => html`${(me.value || !outside.value) && html`<${App} />`}<${SignIn} />`;
+const Root = () => html`${(me.value || !signInNeeded.value) && html`<${App} />`}<${SignIn} />`;
 
 function toContent(event) {
   event.preventDefault();
   document.getElementById('content')?.focus();
 }
 
-showTheme();
-await speak(language.value);
-await begin();
+applyTheme();
+await setLanguage(language.value);
+await initIdentity();
 render(html`<${Root} />`, document.body);

@@ -1,12 +1,12 @@
 // Words of the UI in the language that the reader chose, or the browser's.
 import { signal } from '../vendor/ui.js';
-import { filled } from './logic/words.js';
+import { interpolate } from './logic/interpolate.js';
 
 const LANGUAGES = { en: 'English', zh: '中文' };
 const STORED = 'latchkey.language';
 
 export const language = signal(initial());
-const words = signal(/** @type {Record<string, string>} */ ({}));
+const messages = signal(/** @type {Record<string, string>} */ ({}));
 
 function initial() {
   const stored = localStorage.getItem(STORED);
@@ -19,19 +19,19 @@ export const languages = Object.entries(LANGUAGES);
 let asked;
 
 /** Loads a language's words, then shows them; the words of the old one stay until then. */
-export async function speak(code) {
+export async function setLanguage(code) {
   asked = code;
   const response = await fetch(new URL(`../i18n/${code}.json`, import.meta.url));
   const loaded = await response.json();
   if (asked !== code) return;
-  words.value = loaded;
+  messages.value = loaded;
   language.value = code;
   localStorage.setItem(STORED, code);
   document.documentElement.lang = code;
 }
 
 /** The words for `key`, with `{name}` replaced by `values.name`. */
-export const t = (key, values = {}) => filled(words.value[key] ?? key, values);
+export const t = (key, values = {}) => interpolate(messages.value[key] ?? key, values);
 
 /** Formats are dear to make and cheap to use: one of each kind and language. */
 const formats = new Map();
@@ -43,26 +43,26 @@ function format(kind, options) {
 }
 
 /** Hour and minute of a moment. */
-export const minute = ms => format(Intl.DateTimeFormat, { hour: '2-digit', minute: '2-digit', hourCycle: 'h23' }).format(ms);
+export const formatMinute = ms => format(Intl.DateTimeFormat, { hour: '2-digit', minute: '2-digit', hourCycle: 'h23' }).format(ms);
 
 /** A moment in ms since 1970, in the reader's language. */
-export const moment = ms => format(Intl.DateTimeFormat, { dateStyle: 'medium', timeStyle: 'medium' }).format(ms);
+export const formatDateTime = ms => format(Intl.DateTimeFormat, { dateStyle: 'medium', timeStyle: 'medium' }).format(ms);
 
 /** A day, in the reader's language. */
-export const day = ms => format(Intl.DateTimeFormat, { dateStyle: 'medium' }).format(ms);
+export const formatDate = ms => format(Intl.DateTimeFormat, { dateStyle: 'medium' }).format(ms);
 
 /** The time of day. */
-export const second = ms => format(Intl.DateTimeFormat, { hour: '2-digit', minute: '2-digit', second: '2-digit', hourCycle: 'h23' }).format(ms);
+export const formatTime = ms => format(Intl.DateTimeFormat, { hour: '2-digit', minute: '2-digit', second: '2-digit', hourCycle: 'h23' }).format(ms);
 
 const DAY_MS = 86_400_000;
 
 /** The time of day; with the date if that was another day. */
-export function clock(ms) {
-  return Date.now() - ms < DAY_MS ? second(ms) : format(Intl.DateTimeFormat, { month: 'short', day: 'numeric', hour: '2-digit', minute: '2-digit', hourCycle: 'h23' }).format(ms);
+export function formatRecent(ms) {
+  return Date.now() - ms < DAY_MS ? formatTime(ms) : format(Intl.DateTimeFormat, { month: 'short', day: 'numeric', hour: '2-digit', minute: '2-digit', hourCycle: 'h23' }).format(ms);
 }
 
 /** How long ago a moment was, in the reader's language. */
-export function ago(ms, now) {
+export function formatAge(ms, now) {
   const seconds = Math.round((ms - now) / 1000);
   const relative = format(Intl.RelativeTimeFormat, { numeric: 'auto' });
   for (const [unit, size] of /** @type {const} */ ([['day', 86400], ['hour', 3600], ['minute', 60]])) {
@@ -72,10 +72,10 @@ export function ago(ms, now) {
 }
 
 /** How long something lasts, in the reader's language: in the largest unit that fits. */
-export function lasting(ms) {
+export function formatDuration(ms) {
   const seconds = Math.max(0, Math.floor(ms / 1000));
   const [unit, size] = [['day', 86400], ['hour', 3600], ['minute', 60]].find(([, fits]) => seconds >= Number(fits)) ?? ['second', 1];
   return format(Intl.NumberFormat, { style: 'unit', unit, unitDisplay: 'long' }).format(Math.floor(seconds / Number(size)));
 }
 
-export const number = n => format(Intl.NumberFormat, {}).format(n);
+export const formatNumber = n => format(Intl.NumberFormat, {}).format(n);

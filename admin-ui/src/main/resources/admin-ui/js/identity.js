@@ -8,43 +8,43 @@ import { t } from './i18n.js';
 /** The reader who was let in last; null until one was. */
 export const me = signal(/** @type {Me|null} */ (null));
 /** Whether the sign-in page stands in front of everything; what is behind it waits and keeps what was typed. */
-export const outside = signal(false);
+export const signInNeeded = signal(false);
 
 /** Whether one may sign in with the company's provider. */
-export const provider = signal(false);
+export const ssoAvailable = signal(false);
 
 /** Those who wait for the reader to sign in. @type {(() => void)[]} */
 const waiting = [];
 /** A sign-in that goes on without the page. @type {Promise<unknown>} */
-let passing = Promise.resolve();
+let pendingSignIn = Promise.resolve();
 
 /** Asks the server, and lets the reader in or shows the sign-in page. */
-export async function look() {
+export async function refreshIdentity() {
   const answer = await api.me();
-  provider.value = answer.provider;
-  outside.value = answer.signInRequired && !answer.signedIn;
-  if (outside.value) return;
+  ssoAvailable.value = answer.provider;
+  signInNeeded.value = answer.signInRequired && !answer.signedIn;
+  if (signInNeeded.value) return;
   me.value = answer;
   for (const go of waiting.splice(0)) go();
 }
 
-const AGAIN_MS = 2000;
+const RETRY_MS = 2000;
 
 /** At the beginning: asks until there is an answer. */
-export const begin = () => look().catch(() => { setTimeout(begin, AGAIN_MS); });
+export const initIdentity = () => refreshIdentity().catch(() => { setTimeout(initIdentity, RETRY_MS); });
 
 /** @param {string} name @param {string} password */
 export async function signIn(name, password) {
-  const entered = api.signIn(name, password).then(look);
-  passing = entered.catch(() => {});
+  const entered = api.signIn(name, password).then(refreshIdentity);
+  pendingSignIn = entered.catch(() => {});
   await entered;
 }
 
 /** Ends all sign-ins with the old password, and this one goes on with the new one. */
 export async function changePassword(old, fresh) {
   const name = me.value?.name ?? '';
-  const changed = api.changePassword(old, fresh).then(() => api.signIn(name, fresh)).then(look);
-  passing = changed.catch(() => {});
+  const changed = api.changePassword(old, fresh).then(() => api.signIn(name, fresh)).then(refreshIdentity);
+  pendingSignIn = changed.catch(() => {});
   await changed;
 }
 
@@ -55,13 +55,13 @@ export async function signOut() {
 }
 
 /** Before a request is repeated that was refused; a change that one reader wanted is not made in the name of another. */
-api.asking.toSignIn = async method => {
+api.authPrompts.toSignIn = async method => {
   const before = me.value?.name;
-  await passing;
-  await look();
-  if (outside.value) await new Promise(go => { waiting.push(() => go(null)); });
+  await pendingSignIn;
+  await refreshIdentity();
+  if (signInNeeded.value) await new Promise(go => { waiting.push(() => go(null)); });
   if (method !== 'GET' && before && before !== me.value?.name) throw new Error(t('signin.other', { name: me.value?.name }));
 };
 
 // another tab may have signed in or out
-addEventListener('visibilitychange', () => { if (!document.hidden && outside.value) look().catch(() => {}); });
+addEventListener('visibilitychange', () => { if (!document.hidden && signInNeeded.value) refreshIdentity().catch(() => {}); });

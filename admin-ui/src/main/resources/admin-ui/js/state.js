@@ -1,20 +1,20 @@
 // What the whole UI shares: where the reader is, how it looks, what was said to him, how the cluster is.
 import { computed, signal, useEffect } from '../vendor/ui.js';
 import * as api from './api.js';
-import { outside } from './identity.js';
+import { signInNeeded } from './identity.js';
 import { t } from './i18n.js';
-import { asking, parse, placeOf } from './logic/address.js';
-import { verdict } from './logic/health.js';
+import { withQuery, parseRoute, withoutQuery } from './logic/routes.js';
+import { clusterHealth } from './logic/health.js';
 
-export { link } from './logic/address.js';
+export { link } from './logic/routes.js';
 
 /** Where the reader is: the page's name and its parts, so that links, Back and reload all work. */
-export const route = signal(parse(location.hash));
+export const route = signal(parseRoute(location.hash));
 
 /** @typedef {{name: string, content: import('./logic/content.js').Content}} Unsaved */
 
 /** `guard` is asked before the reader leaves unsaved work, which is `unsaved`; both are set by whoever holds it. */
-export const leaving = {
+export const unsavedWork = {
   guard: /** @type {(() => boolean)|null} */ (null),
   unsaved: /** @type {Unsaved|null} */ (null),
 };
@@ -23,20 +23,20 @@ let settled = location.hash;
 
 function onHash() {
   if (location.hash === settled) return;
-  const stays = placeOf(location.hash) === placeOf(settled);
-  if (!stays && leaving.guard && !leaving.guard()) {
+  const stays = withoutQuery(location.hash) === withoutQuery(settled);
+  if (!stays && unsavedWork.guard && !unsavedWork.guard()) {
     history.replaceState(null, '', settled || '#/');
     route.value = { ...route.value }; // fields that say where the reader is show it again, and not where he would have gone
     return;
   }
-  if (!stays) leaving.guard = null;
+  if (!stays) unsavedWork.guard = null;
   settled = location.hash;
-  route.value = parse(location.hash);
+  route.value = parseRoute(location.hash);
 }
 
 /** Changes the query of the address, where tabs and filters are; `quietly`, without a step for the browser's Back. */
-export function tell(changes, quietly = false) {
-  const hash = asking(location.hash || '#/', changes);
+export function setQuery(changes, quietly = false) {
+  const hash = withQuery(location.hash || '#/', changes);
   if (quietly) history.replaceState(null, '', hash);
   else location.hash = hash;
   onHash();
@@ -49,17 +49,17 @@ export function useTitle(...parts) {
 }
 
 addEventListener('hashchange', onHash);
-addEventListener('beforeunload', e => leaving.guard && e.preventDefault());
+addEventListener('beforeunload', e => unsavedWork.guard && e.preventDefault());
 
 export const theme = signal(localStorage.getItem('latchkey.theme') ?? 'auto');
 
-export function wear(name) {
+export function setTheme(name) {
   theme.value = name;
   localStorage.setItem('latchkey.theme', name);
-  showTheme();
+  applyTheme();
 }
 
-export function showTheme() {
+export function applyTheme() {
   if (theme.value === 'auto') delete document.documentElement.dataset.theme;
   else document.documentElement.dataset.theme = theme.value;
 }
@@ -67,7 +67,7 @@ export function showTheme() {
 /** The name under which the reader publishes, remembered by this browser. */
 export const author = signal(localStorage.getItem('latchkey.author') ?? '');
 
-export function sign(name) {
+export function setAuthor(name) {
   author.value = name;
   localStorage.setItem('latchkey.author', name);
 }
@@ -85,12 +85,12 @@ export function toast(text, kind = 'ok') {
 export const cluster = signal(/** @type {any} */ (null));
 export const clusterError = signal(/** @type {Error|null} */ (null));
 
-export const health = computed(() => verdict(cluster.value, clusterError.value));
+export const health = computed(() => clusterHealth(cluster.value, clusterError.value));
 
 /** Servers say for a moment that nobody leads; the reader wants to know who does then. */
 let leader = 0;
 
-function tellNewLeader(status) {
+function announceNewLeader(status) {
   if (status.leader <= 0) return;
   if (leader > 0 && status.leader !== leader) toast(t('servers.lead.done', { id: status.leader }));
   leader = status.leader;
@@ -105,12 +105,12 @@ let timer;
 /** Asks now, and again and again while the page is seen; of several questions the last one's answer counts. */
 export async function watchCluster() {
   clearTimeout(timer);
-  if (document.hidden || outside.value) return;
+  if (document.hidden || signInNeeded.value) return;
   const mine = ++asked;
   const [status, error] = await api.cluster().then(answer => [answer, null], e => [null, e]);
   if (mine !== asked) return;
   if (status) {
-    tellNewLeader(status);
+    announceNewLeader(status);
     cluster.value = status;
   }
   clusterError.value = error;

@@ -2,19 +2,19 @@
 import { html, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
 import { t } from '../i18n.js';
-import { ANONYMOUS, gridOf, rulesOf, unseen } from '../logic/access.js';
-import { useNamespaces } from '../config/names.js';
+import { ANONYMOUS, permissionGrid, parseRules, writeOnlyTargets } from '../logic/access.js';
+import { useNamespaces } from '../config/namespaces.js';
 import { toast } from '../state.js';
-import { useSubmit } from '../parts/asked.js';
-import { Confirm } from '../parts/confirm.js';
-import { Dialog } from '../parts/dialog.js';
-import { Action, Table } from './table.js';
+import { useSubmit } from '../hooks/requests.js';
+import { ConfirmDialog } from '../components/confirm-dialog.js';
+import { Dialog } from '../components/dialog.js';
+import { RowAction, AccessTable } from './shared.js';
 
 const AREAS = ['config', 'locks', 'tree', 'cluster'];
 
 /** What a role allows in one area, the most first. */
-function Cell({ area, rules }) {
-  const allowed = gridOf(rules).filter(one => one.area === area && one.names.length).reverse();
+function PermissionCell({ area, rules }) {
+  const allowed = permissionGrid(rules).filter(one => one.area === area && one.names.length).reverse();
   if (!allowed.length) return html`<span class="quiet">–</span>`;
   return html`${allowed.map(({ verb, names }) => html`<div>${t(`why.${area === 'locks' && verb === 'write' ? 'lock' : verb}`)}${' '}<span class="mono quiet">${names.every(Boolean) ? names.join(', ') : area === 'cluster' ? '' : t('access.everything')}</span></div>`)}`;
 }
@@ -29,38 +29,38 @@ export function RolesPanel({ roles, onChanged }) {
     toast(t(dialog?.kind === 'reset' ? 'roles.kept' : 'roles.removed', { name: dialog?.role.name }));
   };
   const row = role => ({ key: role.name, cells: [
-    html`<span class="whole">${role.name}</span>`, ...AREAS.map(area => html`<${Cell} area=${area} rules=${role.rules} />`),
+    html`<span class="whole">${role.name}</span>`, ...AREAS.map(area => html`<${PermissionCell} area=${area} rules=${role.rules} />`),
     role.builtIn ? html`<span class="quiet">${t('roles.fixed')}</span>` : html`<div class="row-actions">
-      <${Action} name="edit" of=${role.name} onClick=${() => setDialog({ kind: 'edit', role })} />
-      <${Action} name=${role.name === ANONYMOUS ? 'reset' : 'remove'} of=${role.name} danger onClick=${() => setDialog({ kind: role.name === ANONYMOUS ? 'reset' : 'remove', role })} /></div>`,
+      <${RowAction} name="edit" of=${role.name} onClick=${() => setDialog({ kind: 'edit', role })} />
+      <${RowAction} name=${role.name === ANONYMOUS ? 'reset' : 'remove'} of=${role.name} danger onClick=${() => setDialog({ kind: role.name === ANONYMOUS ? 'reset' : 'remove', role })} /></div>`,
   ] });
   return html`
     <div class="heading"><h2>${t('access.roles')}</h2>
       <button type="button" id="new-role" onClick=${() => setDialog({ kind: 'edit' })}>${t('roles.new')}</button></div>
     <p class="quiet">${t('roles.text')}</p>
-    <${Table} title=${t('access.roles')} columns=${['role', ...AREAS.map(area => `area.${area}`), '']} rows=${roles.map(row)} />
+    <${AccessTable} title=${t('access.roles')} columns=${['role', ...AREAS.map(area => `area.${area}`), '']} rows=${roles.map(row)} />
     <p class="quiet">${t('roles.anonymous')}</p>
-    ${dialog?.kind === 'edit' && html`<${Edit} role=${dialog.role} names=${roles.map(x => x.name)} onClose=${close} onDone=${done} />`}
-    ${dialog?.kind === 'remove' && html`<${Confirm} title=${t('roles.remove', { name: dialog.role.name })} danger
+    ${dialog?.kind === 'edit' && html`<${RoleDialog} role=${dialog.role} names=${roles.map(x => x.name)} onClose=${close} onDone=${done} />`}
+    ${dialog?.kind === 'remove' && html`<${ConfirmDialog} title=${t('roles.remove', { name: dialog.role.name })} danger
       text=${t('roles.remove.text')} go=${t('access.remove')} act=${remove} onClose=${done} />`}
-    ${dialog?.kind === 'reset' && html`<${Confirm} title=${t('roles.reset')} text=${t('roles.reset.text')} go=${t('access.reset')}
+    ${dialog?.kind === 'reset' && html`<${ConfirmDialog} title=${t('roles.reset')} text=${t('roles.reset.text')} go=${t('access.reset')}
       act=${remove} onClose=${done} />`}`;
 }
 
-function Edit({ role, names, onClose, onDone }) {
+function RoleDialog({ role, names, onClose, onDone }) {
   const [text, setText] = useState(role?.rules.join('\n') ?? '');
-  const blind = unseen(rulesOf(text));
+  const blind = writeOnlyTargets(parseRules(text));
   const namespaces = useNamespaces();
   /** The rules for the sentence. */
   const letEdit = event => {
     if (!event.target.value) return;
     const target = `config:${event.target.value}`;
-    setText([...new Set([...rulesOf(text), `read ${target}`, `write ${target}`])].join('\n'));
+    setText([...new Set([...parseRules(text), `read ${target}`, `write ${target}`])].join('\n'));
   };
   const { submit, busy, error } = useSubmit(async event => {
     const name = role?.name ?? event.target.elements.name.value.trim();
     if (!role && names.includes(name)) throw new Error(t('roles.taken', { name }));
-    await api.putRole(name, rulesOf(text), role?.version ?? 0);
+    await api.putRole(name, parseRules(text), role?.version ?? 0);
     toast(t('roles.kept', { name }));
   }, onDone);
   return html`<${Dialog} small title=${role?.name ?? t('roles.new')} onClose=${onClose}>

@@ -1,70 +1,70 @@
 // What applications show instead of a name and a password.
 import { html, useRef, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
-import { moment, t } from '../i18n.js';
-import { LIVES, tokenWish } from '../logic/access.js';
+import { formatDateTime, t } from '../i18n.js';
+import { TOKEN_LIFETIMES, tokenRequest } from '../logic/access.js';
 import { toast } from '../state.js';
-import { usePolled, useSubmit } from '../parts/asked.js';
-import { Confirm } from '../parts/confirm.js';
-import { Dialog } from '../parts/dialog.js';
-import { Action, badges, Roles, rolesIn, Table } from './table.js';
+import { usePolled, useSubmit } from '../hooks/requests.js';
+import { ConfirmDialog } from '../components/confirm-dialog.js';
+import { Dialog } from '../components/dialog.js';
+import { RowAction, roleBadges, RoleCheckboxes, selectedRoles, AccessTable } from './shared.js';
 
 const SECONDS = 15;
 
 /** Why somebody should look at a token, as the API takes it. */
-const REASONS = { neverExpires: 'true', unusedDays: '90', makerGone: 'true' };
+const FILTERS = { neverExpires: 'true', unusedDays: '90', makerGone: 'true' };
 
 /** @param {Record<string, string>} only @param {string} name @param {string} value */
-function flipped(only, name, value) {
+function toggleFilter(only, name, value) {
   const { [name]: was, ...others } = only;
   return was ? others : { ...only, [name]: value };
 }
 
 /** @param roles that the reader can give */
-export function Tokens({ roles }) {
+export function TokensPanel({ roles }) {
   const [only, setOnly] = useState(/** @type {Record<string, string>} */ ({}));
-  const { answer, error, again } = usePolled(() => api.tokens(only), SECONDS, [only]);
+  const { answer, error, refresh } = usePolled(() => api.tokens(only), SECONDS, [only]);
   const [dialog, setDialog] = useState(/** @type {{kind: string, token?: any}|null} */ (null));
   const close = () => setDialog(null);
-  const done = () => { close(); again(); };
+  const done = () => { close(); refresh(); };
   const revoke = async () => {
     await api.revokeToken(dialog?.token.id);
     toast(t('tokens.revoked', { name: dialog?.token.name }));
   };
   const row = token => ({ key: token.id, cells: [
-    token.name, html`<span class="mono">${token.id}</span>`, badges(token.roles),
-    html`${token.madeBy}${token.makerGone && html` <span class="badge warn">${t('tokens.gone')}</span>`}`, moment(token.madeMs),
-    token.expiresMs ? moment(token.expiresMs) : html`<span class="badge warn">${t('tokens.forever')}</span>`,
+    token.name, html`<span class="mono">${token.id}</span>`, roleBadges(token.roles),
+    html`${token.madeBy}${token.makerGone && html` <span class="badge warn">${t('tokens.gone')}</span>`}`, formatDateTime(token.madeMs),
+    token.expiresMs ? formatDateTime(token.expiresMs) : html`<span class="badge warn">${t('tokens.forever')}</span>`,
     token.lastUsedMs ? new Date(token.lastUsedMs).toISOString().slice(0, 10) : '–',
-    html`<div class="row-actions"><${Action} name="revoke" of=${token.name} danger onClick=${() => setDialog({ kind: 'revoke', token })} /></div>`,
+    html`<div class="row-actions"><${RowAction} name="revoke" of=${token.name} danger onClick=${() => setDialog({ kind: 'revoke', token })} /></div>`,
   ] });
   return html`
     <div class="heading"><h2>${t('access.tokens')}</h2>
       <button type="button" id="new-token" onClick=${() => setDialog({ kind: 'make' })}>${t('tokens.new')}</button></div>
     <p class="quiet">${t('tokens.text')}</p>
-    <fieldset id="tokens-only" class="row"><legend>${t('tokens.only')}</legend>${Object.entries(REASONS).map(([name, value]) => html`
-      <label class="whole"><input type="checkbox" checked=${name in only} onChange=${() => setOnly(flipped(only, name, value))} /> ${t(`tokens.only.${name}`)}</label>`)}</fieldset>
+    <fieldset id="tokens-only" class="row"><legend>${t('tokens.only')}</legend>${Object.entries(FILTERS).map(([name, value]) => html`
+      <label class="whole"><input type="checkbox" checked=${name in only} onChange=${() => setOnly(toggleFilter(only, name, value))} /> ${t(`tokens.only.${name}`)}</label>`)}</fieldset>
     ${error && html`<div class="banner bad" role="alert">${error.message}</div>`}
-    ${answer && html`<${Table} title=${t('access.tokens')} columns=${['token', 'id', 'roles', 'maker', 'made', 'expires', 'used', '']}
+    ${answer && html`<${AccessTable} title=${t('access.tokens')} columns=${['token', 'id', 'roles', 'maker', 'made', 'expires', 'used', '']}
       rows=${[...answer.tokens].sort((a, b) => a.name.localeCompare(b.name)).map(row)} empty=${t(Object.keys(only).length ? 'tokens.none.only' : 'tokens.none')} />`}
-    ${dialog?.kind === 'make' && html`<${Make} roles=${roles} onClose=${close} onMade=${token => { setDialog({ kind: 'made', token }); again(); }} />`}
-    ${dialog?.kind === 'made' && html`<${Made} token=${dialog.token} onClose=${close} />`}
-    ${dialog?.kind === 'revoke' && html`<${Confirm} title=${t('tokens.revoke', { name: dialog.token.name })} danger
+    ${dialog?.kind === 'make' && html`<${CreateTokenDialog} roles=${roles} onClose=${close} onMade=${token => { setDialog({ kind: 'made', token }); refresh(); }} />`}
+    ${dialog?.kind === 'made' && html`<${CreatedTokenDialog} token=${dialog.token} onClose=${close} />`}
+    ${dialog?.kind === 'revoke' && html`<${ConfirmDialog} title=${t('tokens.revoke', { name: dialog.token.name })} danger
       text=${t('tokens.revoke.text')} go=${t('access.revoke')} act=${revoke} onClose=${done} />`}`;
 }
 
-function Make({ roles, onClose, onMade }) {
+function CreateTokenDialog({ roles, onClose, onMade }) {
   const { submit, busy, error } = useSubmit(event => {
     const { name, life } = event.target.elements;
-    return api.makeToken(tokenWish(name.value, rolesIn(event.target), Number(life.value)));
+    return api.createToken(tokenRequest(name.value, selectedRoles(event.target), Number(life.value)));
   }, onMade);
   return html`<${Dialog} small title=${t('tokens.new')} onClose=${onClose}>
     <form onSubmit=${submit}>
       <label class="field"><span>${t('tokens.name')}</span>
         <input name="name" required maxlength="100" autocomplete="off" /></label>
-      <${Roles} all=${roles} />
+      <${RoleCheckboxes} all=${roles} />
       <label class="field"><span>${t('tokens.life')}</span>
-        <select name="life" defaultValue="90">${LIVES.map(days => html`<option value=${days} selected=${days === 90}>
+        <select name="life" defaultValue="90">${TOKEN_LIFETIMES.map(days => html`<option value=${days} selected=${days === 90}>
           ${days ? t('tokens.days', { n: days }) : t('tokens.forever')}</option>`)}</select></label>
       ${error && html`<div class="banner bad" role="alert">${error.message}</div>`}
       <div class="actions">
@@ -81,7 +81,7 @@ function Make({ roles, onClose, onMade }) {
  *
  * @param {string} text
  */
-async function copied(text) {
+async function copyToClipboard(text) {
   try {
     await navigator.clipboard.writeText(text);
     return true;
@@ -91,11 +91,11 @@ async function copied(text) {
 }
 
 /** The only time that anybody sees it. */
-function Made({ token, onClose }) {
+function CreatedTokenDialog({ token, onClose }) {
   const field = useRef(/** @type {any} */ (null));
   const copy = async () => {
     field.current.select();
-    toast(t(await copied(token.token) ? 'tokens.copied' : 'tokens.selected'));
+    toast(t(await copyToClipboard(token.token) ? 'tokens.copied' : 'tokens.selected'));
   };
   return html`<${Dialog} small title=${token.name} onClose=${onClose}>
     <form class="tight" method="dialog">

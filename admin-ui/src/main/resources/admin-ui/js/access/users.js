@@ -2,49 +2,49 @@
 import { html, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
 import { t } from '../i18n.js';
-import { useNamespaces } from '../config/names.js';
+import { useNamespaces } from '../config/namespaces.js';
 import { link, toast } from '../state.js';
-import { usePolled, useSubmit } from '../parts/asked.js';
-import { Confirm } from '../parts/confirm.js';
-import { Dialog } from '../parts/dialog.js';
-import { NewPassword, passwordIn } from '../parts/password.js';
-import { Action, badges, MayEdit, Roles, rolesIn, Table } from './table.js';
+import { usePolled, useSubmit } from '../hooks/requests.js';
+import { ConfirmDialog } from '../components/confirm-dialog.js';
+import { Dialog } from '../components/dialog.js';
+import { NewPasswordFields, confirmedPassword } from '../components/password-fields.js';
+import { RowAction, roleBadges, NamespaceEditorField, RoleCheckboxes, selectedRoles, AccessTable } from './shared.js';
 
 const SECONDS = 15;
 const auditOf = name => `${link('access', 'audit')}?who=${encodeURIComponent(name)}`;
 
-export function Users({ roles }) {
-  const { answer, error, again } = usePolled(api.users, SECONDS);
+export function UsersPanel({ roles }) {
+  const { answer, error, refresh } = usePolled(api.users, SECONDS);
   const [dialog, setDialog] = useState(/** @type {{kind: string, user?: any}|null} */ (null));
   const close = () => setDialog(null);
-  const done = () => { close(); again(); };
+  const done = () => { close(); refresh(); };
   const remove = async () => {
     await api.removeUser(dialog?.user.name);
     toast(t('users.removed', { name: dialog?.user.name }));
   };
   const state = user => (user.disabled ? html`<span class="badge warn">${t('users.disabled')}</span>` : t(user.hasPassword ? 'users.active' : 'users.nopassword'));
   const row = user => ({ key: user.name, cells: [
-    user.name, badges(user.roles),
+    user.name, roleBadges(user.roles),
     html`${state(user)}${user.samePerson.length > 0 && html`<div class="quiet">${t('users.same', { names: user.samePerson.join(', ') })}</div>`}`,
     html`<div class="row-actions"><a href=${auditOf(user.name)} aria-label=${t('users.did.of', { name: user.name })}>${t('users.did')}</a>
-      <${Action} name="edit" of=${user.name} onClick=${() => setDialog({ kind: 'edit', user })} />
-      <${Action} name="signout" of=${user.name} onClick=${() => setDialog({ kind: 'signout', user })} />
-      <${Action} name="remove" of=${user.name} danger onClick=${() => setDialog({ kind: 'remove', user })} /></div>`,
+      <${RowAction} name="edit" of=${user.name} onClick=${() => setDialog({ kind: 'edit', user })} />
+      <${RowAction} name="signout" of=${user.name} onClick=${() => setDialog({ kind: 'signout', user })} />
+      <${RowAction} name="remove" of=${user.name} danger onClick=${() => setDialog({ kind: 'remove', user })} /></div>`,
   ] });
   return html`
     <div class="heading"><h2>${t('access.users')}</h2>
       <button type="button" id="new-user" onClick=${() => setDialog({ kind: 'edit' })}>${t('users.new')}</button></div>
     ${error && html`<div class="banner bad" role="alert">${error.message}</div>`}
-    ${answer && html`<${Table} title=${t('access.users')} columns=${['user', 'roles', 'state', '']} rows=${answer.users.map(row)} />`}
-    ${dialog?.kind === 'edit' && html`<${Edit} user=${dialog.user} names=${(answer?.users ?? []).map(x => x.name)} roles=${roles}
+    ${answer && html`<${AccessTable} title=${t('access.users')} columns=${['user', 'roles', 'state', '']} rows=${answer.users.map(row)} />`}
+    ${dialog?.kind === 'edit' && html`<${UserDialog} user=${dialog.user} names=${(answer?.users ?? []).map(x => x.name)} roles=${roles}
       onClose=${close} onDone=${done} />`}
-    ${dialog?.kind === 'signout' && html`<${SignOut} user=${dialog.user} onClose=${close} onDone=${done} />`}
-    ${dialog?.kind === 'remove' && html`<${Confirm} title=${t('users.remove', { name: dialog.user.name })} danger
+    ${dialog?.kind === 'signout' && html`<${SignOutDialog} user=${dialog.user} onClose=${close} onDone=${done} />`}
+    ${dialog?.kind === 'remove' && html`<${ConfirmDialog} title=${t('users.remove', { name: dialog.user.name })} danger
       text=${t('users.remove.text')} go=${t('access.remove')} act=${remove} onClose=${done} />`}`;
 }
 
 /** Ends all that somebody has, by whatever names. */
-function SignOut({ user, onClose, onDone }) {
+function SignOutDialog({ user, onClose, onDone }) {
   const { submit, busy, error } = useSubmit(async event => {
     const { tokens, disable } = event.target.elements;
     const { users } = await api.signOutUser(user.name, { withTokens: tokens.checked, disable: disable.checked });
@@ -65,7 +65,7 @@ function SignOut({ user, onClose, onDone }) {
 }
 
 /** Who else a user is. The first choice leaves it to the names. */
-const SamePerson = ({ user, names }) => html`<label class="field"><span>${t('users.sameas')}</span>
+const LinkedAccountField = ({ user, names }) => html`<label class="field"><span>${t('users.sameas')}</span>
   <select name="same">
     <option value="" selected=${!user.samePersonAs}>${t('users.sameas.found')}</option>
     <option value=${user.name} selected=${user.samePersonAs === user.name}>${t('users.sameas.nobody')}</option>
@@ -73,7 +73,7 @@ const SamePerson = ({ user, names }) => html`<label class="field"><span>${t('use
   </select></label>`;
 
 /** @param user who is changed; none for a new one @param names of those that are there */
-function Edit({ user, names, roles, onClose, onDone }) {
+function UserDialog({ user, names, roles, onClose, onDone }) {
   const [fresh, setFresh] = useState(!user);
   const namespaces = useNamespaces();
   const { submit, busy, error } = useSubmit(async event => {
@@ -82,11 +82,11 @@ function Edit({ user, names, roles, onClose, onDone }) {
     // the server would take this for a change of that user
     if (!user && names.includes(name)) throw new Error(t('users.taken', { name }));
     await api.putUser(name, {
-      roles: rolesIn(form),
+      roles: selectedRoles(form),
       disabled: form.elements.disabled?.checked ?? false,
       version: user?.version ?? 0,
       ...(user ? { samePersonAs: form.elements.same.value || null } : {}),
-      ...(fresh ? { password: passwordIn(form) } : {}),
+      ...(fresh ? { password: confirmedPassword(form) } : {}),
     });
     toast(t('users.kept', { name }));
   }, onDone);
@@ -94,14 +94,14 @@ function Edit({ user, names, roles, onClose, onDone }) {
     <form onSubmit=${submit}>
       ${!user && html`<label class="field"><span>${t('signin.name')}</span>
         <input name="user" required maxlength="100" autocomplete="off" autocapitalize="none" spellcheck=${false} /></label>`}
-      ${!user && html`<${MayEdit} namespaces=${namespaces ?? []} />`}
-      <${Roles} all=${roles} given=${user?.roles} />
+      ${!user && html`<${NamespaceEditorField} namespaces=${namespaces ?? []} />`}
+      <${RoleCheckboxes} all=${roles} given=${user?.roles} />
       ${user && html`
-        <${SamePerson} user=${user} names=${names} />
+        <${LinkedAccountField} user=${user} names=${names} />
         <label><input name="disabled" type="checkbox" defaultChecked=${user.disabled} /> ${t('users.disable')}</label>
         <label><input name="fresh" type="checkbox" checked=${fresh} onChange=${e => setFresh(e.target.checked)} />
           ${' '}${t('users.fresh')}</label>`}
-      ${fresh && html`<${NewPassword} />`}
+      ${fresh && html`<${NewPasswordFields} />`}
       ${error && html`<div class="banner bad" role="alert">${error.message}</div>`}
       <div class="actions">
         <button type="button" onClick=${onClose}>${t('cancel')}</button>

@@ -1,19 +1,19 @@
 // Who the reader is, and who may do what.
-import { administer, call, forgetAdminKey, json, once, SILENT_MS } from './transport.js';
+import { callAsAdmin, call, forgetAdminKey, json, send, TIMEOUT_MS } from './transport.js';
 
-export const me = () => once('GET', '/access/me', { silentMs: SILENT_MS });
+export const me = () => send('GET', '/access/me', { silentMs: TIMEOUT_MS });
 export const signIn = async (user, password) => {
-  const answer = await once('POST', '/access/sign-in', json({ user, password }));
+  const answer = await send('POST', '/access/sign-in', json({ user, password }));
   forgetAdminKey();
   return answer;
 };
-export const signOut = () => once('POST', '/access/sign-out', json({}));
-export const changePassword = (old, fresh) => once('PUT', '/access/me/password', json({ old, new: fresh }));
+export const signOut = () => send('POST', '/access/sign-out', json({}));
+export const changePassword = (old, fresh) => send('PUT', '/access/me/password', json({ old, new: fresh }));
 
 const inAccess = (kind, name) => `/access/${kind}/${encodeURIComponent(name)}`;
 
 export const users = () => call('GET', '/access/users');
-export const putUser = (name, user) => administer('PUT', inAccess('users', name), json(user));
+export const putUser = (name, user) => callAsAdmin('PUT', inAccess('users', name), json(user));
 export const removeUser = name => call('DELETE', inAccess('users', name));
 /** @param {string} name @param {{withTokens: boolean, disable: boolean}} more */
 export const signOutUser = (name, more) => call('POST', `${inAccess('users', name)}/sign-out`, json(more));
@@ -23,7 +23,7 @@ export const putRole = (name, rules, version) => call('PUT', inAccess('roles', n
 export const removeRole = name => call('DELETE', inAccess('roles', name));
 /** @param {Record<string, string>} only reasons to look at a token; without any, all are told */
 export const tokens = only => call('GET', `/access/tokens?${new URLSearchParams(only)}`);
-export const makeToken = token => call('POST', '/access/tokens', json(token));
+export const createToken = token => call('POST', '/access/tokens', json(token));
 export const revokeToken = id => call('DELETE', inAccess('tokens', id));
 /** Of the reader, or of another. */
 export const explain = (verb, target, who) =>

@@ -1,9 +1,9 @@
 // What is changed together, first for some, after a review; and whether it has arrived.
 import { toBase64, toBytes } from '../logic/content.js';
 import { ABSENT, isText } from '../logic/draft.js';
-import { inNamespace } from './address.js';
-import { draftPath, kindOf } from './config.js';
-import { call, expecting, json, query, said } from './transport.js';
+import { namespacePath } from './urls.js';
+import { draftPath, contentTypeHeader } from './config.js';
+import { call, versionHeaders, json, query, authorHeaders } from './transport.js';
 
 /** @typedef {import('../logic/content.js').Content} Content */
 
@@ -12,64 +12,64 @@ import { call, expecting, json, query, said } from './transport.js';
  * @param {string} key
  * @param {Content|null} content null to delete the key
  */
-export function wanted(key, content) {
+export function toChange(key, content) {
   if (!content) return { key, delete: true };
   if (isText(content)) return { key, value: content.value };
   return { key, valueBase64: content.encoding === 'base64' ? content.value : toBase64(toBytes(content)) };
 }
 
-const releasesOf = ns => `${inNamespace(ns)}/releases`;
-export const releases = (ns, limit, before) => call('GET', `${releasesOf(ns)}${query({ limit, before })}`);
-export const release = (ns, number) => call('GET', `${releasesOf(ns)}/${number}`);
+const releasesPath = ns => `${namespacePath(ns)}/releases`;
+export const releases = (ns, limit, before) => call('GET', `${releasesPath(ns)}${query({ limit, before })}`);
+export const release = (ns, number) => call('GET', `${releasesPath(ns)}/${number}`);
 /**
  * @param {string} ns
- * @param {{author?: string, comment?: string, changes?: object[], drafts?: {key: string, version: number}[], dryRun?: boolean, override?: boolean}} wish
+ * @param {{author?: string, comment?: string, changes?: object[], drafts?: {key: string, version: number}[], dryRun?: boolean, override?: boolean}} request
  * @param {AbortSignal} [signal]
  */
-export const publishAll = (ns, wish, signal) => call('POST', releasesOf(ns), { ...json(wish), signal });
+export const publishRelease = (ns, request, signal) => call('POST', releasesPath(ns), { ...json(request), signal });
 /**
  * Fails if one of the releases would exceed a limit. Changes nothing.
  * @param {string} ns
  * @param {{key: string, after: Content|null}[][]} parts the changes of each release
  */
 export const preflight = (ns, parts) =>
-  call('POST', `${inNamespace(ns)}/preflight`, json({
+  call('POST', `${namespacePath(ns)}/preflight`, json({
     releases: parts.map(part => Object.fromEntries(part.map(({ key, after }) => [key, after && toBytes(after).length]))),
   }));
-export const undoRelease = (ns, number, wish) => call('POST', `${releasesOf(ns)}/${number}/undo`, json(wish));
+export const undoRelease = (ns, number, request) => call('POST', `${releasesPath(ns)}/${number}/undo`, json(request));
 
-/** @param {string} ns @param {{at: string, versions: Record<string, number>, author: string, comment: string}} wish `versions`: of the keys that go back, as the reader has seen them live */
-export const restore = (ns, wish) => call('POST', `${inNamespace(ns)}/restore`, json(wish));
+/** @param {string} ns @param {{at: string, versions: Record<string, number>, author: string, comment: string}} request `versions`: of the keys that go back, as the reader has seen them live */
+export const restore = (ns, request) => call('POST', `${namespacePath(ns)}/restore`, json(request));
 
 export const delivery = (ns, { zxid, known, waitMs }, signal) =>
-  call('GET', `${inNamespace(ns)}/delivery${query({ zxid, known, waitMs })}`, { signal });
+  call('GET', `${namespacePath(ns)}/delivery${query({ zxid, known, waitMs })}`, { signal });
 
 /** All who follow something in a namespace. */
-export const clientsOf = ns => call('GET', `${inNamespace(ns)}/clients`);
+export const clientsOf = ns => call('GET', `${namespacePath(ns)}/clients`);
 
-const grayOf = (ns, number) => `${inNamespace(ns)}/gray${number ? `/${number}` : ''}`;
-export const grayReleases = ns => call('GET', grayOf(ns));
-export const grayRelease = (ns, number) => call('GET', grayOf(ns, number));
-/** @param {string} ns @param {object} wish @param {AbortSignal} [signal] */
-export const startGray = (ns, wish, signal) => call('POST', grayOf(ns), { ...json(wish), signal });
+const grayPath = (ns, number) => `${namespacePath(ns)}/gray${number ? `/${number}` : ''}`;
+export const grayReleases = ns => call('GET', grayPath(ns));
+export const grayRelease = (ns, number) => call('GET', grayPath(ns, number));
+/** @param {string} ns @param {object} request @param {AbortSignal} [signal] */
+export const startGray = (ns, request, signal) => call('POST', grayPath(ns), { ...json(request), signal });
 /** @param version of the gray release that the reader has seen */
-export const changeAudience = (ns, number, version, audience) => call('PUT', grayOf(ns, number), json({ ...audience, version }));
-export const abortGray = (ns, number) => call('DELETE', grayOf(ns, number));
-/** @param {{author: string, comment: string, versions: Record<string, number>}} wish `versions`: of the keys, as the reader has seen them live */
-export const promoteGray = (ns, number, wish) => call('POST', `${grayOf(ns, number)}/promote`, json(wish));
+export const changeAudience = (ns, number, version, audience) => call('PUT', grayPath(ns, number), json({ ...audience, version }));
+export const abortGray = (ns, number) => call('DELETE', grayPath(ns, number));
+/** @param {{author: string, comment: string, versions: Record<string, number>}} request `versions`: of the keys, as the reader has seen them live */
+export const promoteGray = (ns, number, request) => call('POST', `${grayPath(ns, number)}/promote`, json(request));
 
-export const drafts = ns => call('GET', `${inNamespace(ns)}/drafts`);
+export const drafts = ns => call('GET', `${namespacePath(ns)}/drafts`);
 export const draft = (ns, key) => call('GET', draftPath(ns, key));
 /**
  * @param {string} ns
  * @param {string} key
  * @param {Content|null} content null to propose that the key is deleted
- * @param {{base: number, over: number, first?: object, author: string, comment: string}} wish `over`: the version of the draft that it
+ * @param {{base: number, over: number, first?: object, author: string, comment: string}} request `over`: the version of the draft that it
  *   replaces, 0 for none; `first`: to whom it goes before all others
  */
 export const saveDraft = (ns, key, content, { base, over, first, author, comment }) =>
   call('PUT', `${draftPath(ns, key)}${query({ base, first: first && JSON.stringify(first), deletion: content ? undefined : 'true' })}`,
-    { headers: { ...kindOf(content ?? ABSENT), ...expecting(over), ...said(author, comment) }, body: toBytes(content ?? ABSENT) });
-export const discardDraft = (ns, key, version) => call('DELETE', draftPath(ns, key), { headers: expecting(version) });
+    { headers: { ...contentTypeHeader(content ?? ABSENT), ...versionHeaders(over), ...authorHeaders(author, comment) }, body: toBytes(content ?? ABSENT) });
+export const discardDraft = (ns, key, version) => call('DELETE', draftPath(ns, key), { headers: versionHeaders(version) });
 /** @param {{key: string, version: number}[]} seen */
-export const approve = (ns, seen) => call('POST', `${inNamespace(ns)}/approvals`, json({ drafts: seen }));
+export const approve = (ns, seen) => call('POST', `${namespacePath(ns)}/approvals`, json({ drafts: seen }));

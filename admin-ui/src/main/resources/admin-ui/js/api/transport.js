@@ -1,9 +1,9 @@
 // Requests to the server's HTTP API, which /openapi.yaml documents.
 import { t } from '../i18n.js';
-import { ROOT } from './address.js';
+import { API_ROOT } from './urls.js';
 
 /** The server names each kind of refusal by a code, which people read in their language; the detail is the server's own. */
-function saidOf({ type = '', title = '', detail = '' }) {
+function problemMessage({ type = '', title = '', detail = '' }) {
   const key = `problem.${type.split(':').at(-1)}`;
   const kind = t(key);
   return [kind === key ? title : kind, detail].filter(Boolean).join(': ');
@@ -13,14 +13,14 @@ function saidOf({ type = '', title = '', detail = '' }) {
 export class Problem extends Error {
   /** @param {number} status @param {{type?: string, title?: string, detail?: string, keyFile?: string}} body */
   constructor(status, body) {
-    super(saidOf(body) || `HTTP ${status}`);
+    super(problemMessage(body) || `HTTP ${status}`);
     this.status = status;
     this.body = body;
   }
 }
 
 /** Nobody has answered. Browsers say no more of it than "Failed to fetch". */
-export class Unanswered extends Error {}
+export class NetworkError extends Error {}
 
 /**
  * @typedef {object} Options
@@ -34,7 +34,7 @@ export class Unanswered extends Error {}
 const ATTENDED_MS = 60_000;
 let touchedMs = Date.now();
 /** Resolves when somebody does more than look at the page. */
-export const somebody = new Promise(here => {
+export const firstInteraction = new Promise(here => {
   for (const sign of ['pointermove', 'pointerdown', 'keydown', 'wheel']) {
     globalThis.addEventListener?.(sign, () => { touchedMs = Date.now(); here(null); }, { passive: true });
   }
@@ -42,7 +42,7 @@ export const somebody = new Promise(here => {
 
 const AT_WORK_MS = 600_000;
 /** Whether somebody has used the page in the last minutes. */
-export const atWork = () => Date.now() - touchedMs < AT_WORK_MS;
+export const isUserActive = () => Date.now() - touchedMs < AT_WORK_MS;
 
 /**
  * What a page asks by itself does not keep a sign-in alive that nobody uses.
@@ -51,19 +51,19 @@ export const atWork = () => Date.now() - touchedMs < AT_WORK_MS;
 const attendance = () => (Date.now() - touchedMs < ATTENDED_MS ? {} : { 'Latchkey-Unattended': 'true' });
 
 /** Of other clusters, by what addresses there begin with. Known to this page alone, until it is closed. */
-export const tokensThere = new Map();
+export const remoteTokens = new Map();
 
 /** @param {string} path @return {Record<string, string>} */
 function tokenFor(path) {
-  const token = tokensThere.get(path.split('/', 3).join('/'));
+  const token = remoteTokens.get(path.split('/', 3).join('/'));
   return token ? { 'Latchkey-Cluster-Token': token } : {};
 }
 
 /** @param {string} method @param {string} path @param {Options} options */
-export async function once(method, path, { headers = {}, body, signal, silentMs, keepalive } = {}) {
+export async function send(method, path, { headers = {}, body, signal, silentMs, keepalive } = {}) {
   signal ??= silentMs ? AbortSignal.timeout(silentMs) : undefined;
-  const response = await fetch(ROOT + path, { method, headers: { Accept: 'application/json', ...attendance(), ...tokenFor(path), ...headers }, body, signal, keepalive })
-    .catch(e => { throw e instanceof TypeError ? new Unanswered(e.message) : e; });
+  const response = await fetch(API_ROOT + path, { method, headers: { Accept: 'application/json', ...attendance(), ...tokenFor(path), ...headers }, body, signal, keepalive })
+    .catch(e => { throw e instanceof TypeError ? new NetworkError(e.message) : e; });
   const type = response.headers.get('content-type') ?? '';
   const content = type.includes('json') ? await response.json() : await response.text();
   if (!response.ok) throw new Problem(response.status, typeof content === 'string' ? { title: content } : content);
@@ -81,12 +81,12 @@ const SIGN_IN_REQUIRED = 'urn:latchkey:problem:sign-in-required';
  */
 export async function call(method, path, options = {}) {
   try {
-    return await once(method, path, options);
+    return await send(method, path, options);
   } catch (e) {
     if (e.body?.type !== SIGN_IN_REQUIRED) throw e;
   }
-  await asking.toSignIn(method);
-  return once(method, path, options);
+  await authPrompts.toSignIn(method);
+  return send(method, path, options);
 }
 
 const KEY_REQUIRED = 'urn:latchkey:problem:admin-key-required';
@@ -96,7 +96,7 @@ const KEY_REQUIRED = 'urn:latchkey:problem:admin-key-required';
  * server's machine it is, if the server says so; gives the next. To sign in: told the method of the request that waits for it.
  * @type {{forKey: (wrong: boolean, file?: string) => Promise<string>, toSignIn: (method: string) => Promise<void>}}
  */
-export const asking = {
+export const authPrompts = {
   forKey: () => Promise.reject(new Error('nobody can be asked')),
   toSignIn: () => Promise.reject(new Error('nobody can be asked')),
 };
@@ -111,7 +111,7 @@ let adminKey = '';
  * @param {Options} options
  * @return {Promise<any>}
  */
-export async function administer(method, path, { headers = {}, body } = {}) {
+export async function callAsAdmin(method, path, { headers = {}, body } = {}) {
   /** @type {Record<string, string>} */
   const authorization = adminKey ? { Authorization: `Bearer ${adminKey}` } : {};
   let keyFile;
@@ -123,27 +123,27 @@ export async function administer(method, path, { headers = {}, body } = {}) {
   }
   const wrong = adminKey !== '';
   adminKey = '';
-  const given = await asking.forKey(wrong, keyFile);
+  const given = await authPrompts.forKey(wrong, keyFile);
   adminKey = given.trim().replace(/[^ -~]/g, '?'); // no key has others, and browsers refuse to send them
-  return administer(method, path, { headers, body });
+  return callAsAdmin(method, path, { headers, body });
 }
 
 /** From then on the cookie says who the reader is, and no key. */
 export const forgetAdminKey = () => { adminKey = ''; };
 
 /** A server that is silent for so long counts as not reachable. */
-export const SILENT_MS = 10_000;
+export const TIMEOUT_MS = 10_000;
 
 export const json = body => ({ headers: { 'Content-Type': 'application/json' }, body: JSON.stringify(body) });
 
 /** HTTP headers hold ASCII only: words of people travel percent-encoded as UTF-8. */
-export const said = (author, comment) => ({
+export const authorHeaders = (author, comment) => ({
   'Latchkey-Author': encodeURIComponent(author),
   'Latchkey-Comment': encodeURIComponent(comment),
 });
 
 /** What the write is conditional on: a version, or 0 for "it does not exist yet". @return {Record<string, string>} */
-export const expecting = version => (version > 0 ? { 'If-Match': `"${version}"` } : { 'If-None-Match': '*' });
+export const versionHeaders = version => (version > 0 ? { 'If-Match': `"${version}"` } : { 'If-None-Match': '*' });
 
 /** Parameters that have a value. @param {Record<string, string|number|undefined>} given */
 export const query = given => {

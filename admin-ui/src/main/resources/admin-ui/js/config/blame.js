@@ -4,8 +4,8 @@ import * as api from '../api.js';
 import { t } from '../i18n.js';
 import { blame } from '../logic/blame.js';
 import { isText } from '../logic/draft.js';
-import { Age } from '../parts/age.js';
-import { Skeleton } from '../parts/skeleton.js';
+import { Age } from '../components/age.js';
+import { Skeleton } from '../components/skeleton.js';
 
 /** Versions that are read for it; lines that are older count as written with the oldest. */
 const READ_MAX = 50;

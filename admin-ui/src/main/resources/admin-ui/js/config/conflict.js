@@ -3,14 +3,14 @@ import { html } from '../../vendor/ui.js';
 import { t } from '../i18n.js';
 import { canMerge, draftOf, keepMine, mergeBoth } from '../logic/draft.js';
 import { toast } from '../state.js';
-import { Compare } from '../parts/compare.js';
+import { ValueDiff } from '../components/value-diff.js';
 
-export const nameOf = version => (version.version ? t('key.version', { n: version.version }) : t('publish.new'));
+export const versionLabel = version => (version.version ? t('key.version', { n: version.version }) : t('publish.new'));
 
 /** @param onDecided told the draft that builds on their version, and whether it can be published as it is */
-export function Conflict({ name, draft, theirs, onDecided, onClose }) {
+export function ConflictResolver({ name, draft, theirs, onDecided, onClose }) {
   const both = () => {
-    const names = { theirs: nameOf(theirs), mine: t('conflict.mine') };
+    const names = { theirs: versionLabel(theirs), mine: t('conflict.mine') };
     const merged = mergeBoth(draft, theirs, names);
     if (merged.conflicts) toast(t('conflict.marked', { n: merged.conflicts }), 'bad');
     onDecided(merged.draft, merged.conflicts === 0);
@@ -19,9 +19,9 @@ export function Conflict({ name, draft, theirs, onDecided, onClose }) {
     <div class="banner warn" role="alert">${theirs.version
       ? t('conflict.text', { n: theirs.version, author: theirs.author || '–' }) : t('conflict.deleted')}</div>
     <h3>${t('conflict.they')}</h3>
-    <${Compare} name=${name} before=${draft.base} after=${theirs} labels=${[nameOf(draft.base), nameOf(theirs)]} />
+    <${ValueDiff} name=${name} before=${draft.base} after=${theirs} labels=${[versionLabel(draft.base), versionLabel(theirs)]} />
     <h3>${t('conflict.you')}</h3>
-    <${Compare} name=${name} before=${draft.base} after=${draft} labels=${[nameOf(draft.base), t('conflict.mine')]} />
+    <${ValueDiff} name=${name} before=${draft.base} after=${draft} labels=${[versionLabel(draft.base), t('conflict.mine')]} />
     <div class="actions">
       <button type="button" onClick=${onClose}>${t('cancel')}</button>
       <button type="button" id="take-theirs" onClick=${() => onDecided(draftOf(theirs), false)}>${t('conflict.take')}</button>

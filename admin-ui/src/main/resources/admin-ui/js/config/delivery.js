@@ -1,15 +1,15 @@
 // Which application has a change, which has not, and why.
 import { html, useEffect, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
-import { number, t } from '../i18n.js';
-import { countsOf, grayOf, inSentence, isKnown, totalOf } from '../logic/delivery.js';
-import { givenName } from '../logic/who.js';
-import { Age } from '../parts/age.js';
-import { Icon } from '../parts/icon.js';
-import { EndGray } from './endgray.js';
+import { formatNumber, t } from '../i18n.js';
+import { countByState, groupByGrayRelease, inlineValue, isKnownState, totalCount } from '../logic/delivery.js';
+import { givenName } from '../logic/instance-names.js';
+import { Age } from '../components/age.js';
+import { Icon } from '../components/icon.js';
+import { AbortGrayDialog } from './abort-gray.js';
 
 const WAIT_MS = 20_000;
-const AGAIN_MS = 2_000;
+const RETRY_MS = 2_000;
 /** Clients in the table: those with trouble come first. */
 const SHOWN = 200;
 
@@ -38,7 +38,7 @@ export function useDelivery(ns, zxid) {
           known = answer.revision;
         } catch (e) {
           if (e.status === 404 || e.status === 403) return;
-          await pause(AGAIN_MS);
+          await pause(RETRY_MS);
         }
       }
     };
@@ -50,14 +50,14 @@ export function useDelivery(ns, zxid) {
 
 /** Of states that have no icon of their own, one that says the same. */
 const ICONS = { restart: 'refresh', overridden: 'warning', unconfirmed: 'warning' };
-const iconOf = state => ICONS[state] ?? (isKnown(state) ? state : 'more');
+const iconOf = state => ICONS[state] ?? (isKnownState(state) ? state : 'more');
 
 /** A state that only later releases know is told by its name. */
-const inWords = (state, n) => (isKnown(state) ? t(`delivery.n.${state}`, { n: number(n) }) : `${number(n)} ${state}`);
+const inWords = (state, n) => (isKnownState(state) ? t(`delivery.n.${state}`, { n: formatNumber(n) }) : `${formatNumber(n)} ${state}`);
 
 /** @param counts how many clients are in each state, with these */
-export function Bar({ counts }) {
-  const all = countsOf(counts);
+export function DeliveryBar({ counts }) {
+  const all = countByState(counts);
   return html`<div class="bar" role="img" aria-label=${all.map(([state, n]) => inWords(state, n)).join(', ')}>
     ${all.map(([state, n]) => html`<i key=${state} class=${state} style=${{ flexGrow: n }}></i>`)}</div>`;
 }
@@ -68,7 +68,7 @@ function useGrayTexts(ns, name, releases) {
   const asked = name ? releases.join() : '';
   useEffect(() => {
     let gone = false;
-    const tell = (n, changes) => gone || setTexts(old => ({ ...old, [n]: inSentence(changes.find(change => change.key === name)?.after) }));
+    const tell = (n, changes) => gone || setTexts(old => ({ ...old, [n]: inlineValue(changes.find(change => change.key === name)?.after) }));
     for (const n of asked.split(',').filter(Boolean)) api.grayRelease(ns, n).then(answer => tell(n, answer.changes), () => {}); // it is over
     return () => { gone = true; };
   }, [ns, name, asked]);
@@ -76,14 +76,14 @@ function useGrayTexts(ns, name, releases) {
 }
 
 /** Those who have another value by gray releases, by the value. */
-function Others({ ns, name, clients, mayEnd }) {
+function GrayGroups({ ns, name, clients, mayEnd }) {
   const [ending, setEnding] = useState(0);
-  const groups = grayOf(clients);
+  const groups = groupByGrayRelease(clients);
   const texts = useGrayTexts(ns, name, groups.filter(group => group.value === undefined).map(group => group.release));
   return html`${groups.map(({ release, n, value = texts[release] }) => html`<span key=${release} class="state gray"><${Icon} name="gray" />
-    ${t(value ? 'delivery.by' : 'delivery.by.other', { n: number(n), value, release })}
+    ${t(value ? 'delivery.by' : 'delivery.by.other', { n: formatNumber(n), value, release })}
     ${mayEnd && html`<button type="button" class="plain" aria-label=${`${t('gray.abort')}: ${t('gray.name', { n: release })}`} onClick=${() => setEnding(release)}>${t('gray.abort')}</button>`}</span>`)}
-    ${ending > 0 && html`<${EndGray} ns=${ns} number=${ending} onClose=${() => setEnding(0)} />`}`;
+    ${ending > 0 && html`<${AbortGrayDialog} ns=${ns} number=${ending} onClose=${() => setEnding(0)} />`}`;
 }
 
 /**
@@ -91,19 +91,19 @@ function Others({ ns, name, clients, mayEnd }) {
  * @param counts how many clients are in each state, with these @param ns,name the key, if it is about one @param value that was published
  * @param mayEnd whether the reader may end gray releases
  */
-export function Progress({ counts, latency, ns = '', name = '', value = /** @type {any} */ (undefined), mayEnd = false }) {
-  const all = totalOf(counts);
+export function DeliveryProgress({ counts, latency, ns = '', name = '', value = /** @type {any} */ (undefined), mayEnd = false }) {
+  const all = totalCount(counts);
   if (!all) return html`<p class="quiet">${t('delivery.nobody')}</p>`;
-  const said = inSentence(value);
-  const named = grayOf(counts.clients ?? []).length ? ['applied', 'gray'] : ['applied'];
+  const said = inlineValue(value);
+  const named = groupByGrayRelease(counts.clients ?? []).length ? ['applied', 'gray'] : ['applied'];
   return html`<div class="part" role="status">
-    <p class="row"><strong>${t(said ? 'delivery.have.value' : 'delivery.have', { n: number(counts.applied), all: number(all), value: said })}</strong>
-      <${Others} ns=${ns} name=${name} clients=${counts.clients ?? []} mayEnd=${mayEnd} />
-      ${countsOf(counts).filter(([state]) => !named.includes(state)).map(([state, n]) => html`<span key=${state} class="state ${state}"><${Icon} name=${iconOf(state)} />
+    <p class="row"><strong>${t(said ? 'delivery.have.value' : 'delivery.have', { n: formatNumber(counts.applied), all: formatNumber(all), value: said })}</strong>
+      <${GrayGroups} ns=${ns} name=${name} clients=${counts.clients ?? []} mayEnd=${mayEnd} />
+      ${countByState(counts).filter(([state]) => !named.includes(state)).map(([state, n]) => html`<span key=${state} class="state ${state}"><${Icon} name=${iconOf(state)} />
         ${inWords(state, n)}</span>`)}
       <span class="spacer"></span>
-      ${latency?.p99 > 0 && html`<span class="quiet">${t('delivery.took', { ms: number(Math.max(1, Math.round(latency.p99 / 1000))) })}</span>`}</p>
-    <${Bar} counts=${counts} /></div>`;
+      ${latency?.p99 > 0 && html`<span class="quiet">${t('delivery.took', { ms: formatNumber(Math.max(1, Math.round(latency.p99 / 1000))) })}</span>`}</p>
+    <${DeliveryBar} counts=${counts} /></div>`;
 }
 
 /** Those with trouble come first. */
@@ -112,11 +112,11 @@ const placeOf = client => ORDER.indexOf(client.state);
 
 /** What a client has of gray releases. Servers of earlier releases only say which are for it. */
 const Gray = ({ client }) => html`${client.grayValues
-  ? client.grayValues.map(one => html`<div class="small">${one.key}${inSentence(one) && `: ${one.value}`} <span class="quiet">${t('gray.name', { n: number(one.release) })}</span></div>`)
-  : client.gray.map(n => html` <span class="badge warn"><${Icon} name="gray" />${t('gray.name', { n: number(n) })}</span>`)}`;
+  ? client.grayValues.map(one => html`<div class="small">${one.key}${inlineValue(one) && `: ${one.value}`} <span class="quiet">${t('gray.name', { n: formatNumber(one.release) })}</span></div>`)
+  : client.gray.map(n => html` <span class="badge warn"><${Icon} name="gray" />${t('gray.name', { n: formatNumber(n) })}</span>`)}`;
 
 /** @param held tells the version that a client has, if the page knows it */
-export function Clients({ clients, held }) {
+export function InstanceTable({ clients, held }) {
   if (!clients.length) return null;
   const shown = [...clients].sort((a, b) => placeOf(a) - placeOf(b)).slice(0, SHOWN);
   return html`<div class="scroll" tabindex="0" role="group" aria-label=${t('delivery.clients')}><table class="clients">
@@ -125,7 +125,7 @@ export function Clients({ clients, held }) {
       <th scope="col">${t('delivery.address')}</th><th scope="col">${t('delivery.labels')}</th><th scope="col">${t('delivery.since')}</th></tr></thead>
     <tbody>${shown.map(client => html`<tr key=${`${client.application} ${client.instance} ${client.address} ${client.prefix}`}>
       <th scope="row" title=${client.instance}>${client.application || client.instance || '–'} <span class="quiet">${client.application && givenName(client.instance)}</span></th>
-      <td><span class="state ${client.state}"><${Icon} name=${iconOf(client.state)} />${isKnown(client.state) ? t(`delivery.${client.state}`) : client.state}</span>
+      <td><span class="state ${client.state}"><${Icon} name=${iconOf(client.state)} />${isKnownState(client.state) ? t(`delivery.${client.state}`) : client.state}</span>
         <${Gray} client=${client} />
         ${[...client.refused, ...client.unconfirmed ?? [], ...client.unread ?? []].map(one => html`<div class="small">${one.key}: ${one.reason}</div>`)}</td>
       ${held && html`<td class="num">${held(client) ?? '–'}</td>`}
@@ -133,5 +133,5 @@ export function Clients({ clients, held }) {
       <td>${Object.entries(client.labels).map(([name, value]) => html`<span class="badge flat">${name}=${value}</span> `)}</td>
       <td><${Age} ms=${client.hasSinceMs ?? client.sinceMs} /></td></tr>`)}</tbody>
   </table></div>
-  ${clients.length > SHOWN && html`<p class="quiet">${t('delivery.cut', { shown: number(SHOWN), total: number(clients.length) })}</p>`}`;
+  ${clients.length > SHOWN && html`<p class="quiet">${t('delivery.cut', { shown: formatNumber(SHOWN), total: formatNumber(clients.length) })}</p>`}`;
 }

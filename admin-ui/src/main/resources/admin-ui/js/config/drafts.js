@@ -1,24 +1,24 @@
 // Values that are proposed: looked at, approved, published together, or thrown away.
 import { html, useEffect, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
-import { number, t } from '../i18n.js';
+import { formatNumber, t } from '../i18n.js';
 import { me } from '../identity.js';
-import { inShort } from '../logic/audience.js';
+import { describeAudience } from '../logic/audience.js';
 import { ABSENT } from '../logic/draft.js';
-import { apparent } from '../logic/marks.js';
-import { Age } from '../parts/age.js';
-import { useSubmit } from '../parts/asked.js';
-import { Compare } from '../parts/compare.js';
-import { Dialog } from '../parts/dialog.js';
-import { Skeleton } from '../parts/skeleton.js';
-import { author, link, route, tell, toast } from '../state.js';
-import { Marked } from './marked.js';
-import { Signature } from './signature.js';
+import { escapeInvisible } from '../logic/invisible.js';
+import { Age } from '../components/age.js';
+import { useSubmit } from '../hooks/requests.js';
+import { ValueDiff } from '../components/value-diff.js';
+import { Dialog } from '../components/dialog.js';
+import { Skeleton } from '../components/skeleton.js';
+import { author, link, route, setQuery, toast } from '../state.js';
+import { ConflictMarkerWarning } from './conflict-marker-warning.js';
+import { AuthorCommentFields } from './author-comment-fields.js';
 
 const valueOf = side => (side.value === null ? ABSENT : side);
 
 /** What a draft would change. @param {{ns: string, name: string, version: number, onSeen?: (after: any) => void}} props */
-function Look({ ns, name, version, onSeen }) {
+function DraftDiff({ ns, name, version, onSeen }) {
   const [answer, setAnswer] = useState(/** @type {any} */ (null));
   useEffect(() => {
     let gone = false;
@@ -26,47 +26,47 @@ function Look({ ns, name, version, onSeen }) {
     api.draft(ns, name).then(found => gone || told(found), e => gone || toast(e.message, 'bad'));
     return () => { gone = true; };
   }, [version]);
-  return answer ? html`<${Compare} name=${name} before=${valueOf(answer.before)} after=${valueOf(answer.after)} labels=${[t('history.now'), t('publish.after')]} />`
+  return answer ? html`<${ValueDiff} name=${name} before=${valueOf(answer.before)} after=${valueOf(answer.after)} labels=${[t('history.now'), t('publish.after')]} />`
     : html`<${Skeleton} rows=${3} />`;
 }
 
 /** What is done with drafts, in the words of the dictionaries: approve, publish, discard. */
-function Decide({ ns, kind, drafts, onClose, onDone }) {
+function DraftsDialog({ ns, kind, drafts, onClose, onDone }) {
   const [comment, setComment] = useState(drafts.length === 1 ? drafts[0].comment : '');
   const keys = drafts.map(draft => draft.key);
   const [seen, setSeen] = useState(/** @type {Record<string, any>} */ ({}));
   const goesOut = kind !== 'discard';
   const act = {
     approve: () => api.approve(ns, drafts.map(({ key, version }) => ({ key, version }))),
-    publish: () => api.publishAll(ns, { author: author.value, comment, drafts: drafts.map(({ key, version }) => ({ key, version })) }),
+    publish: () => api.publishRelease(ns, { author: author.value, comment, drafts: drafts.map(({ key, version }) => ({ key, version })) }),
     discard: () => Promise.all(drafts.map(draft => api.discardDraft(ns, draft.key, draft.version))),
   }[kind];
-  const { submit, busy, error } = useSubmit(async () => { await act(); toast(t(`drafts.done.${kind}`, { n: number(keys.length) })); }, onDone);
-  return html`<${Dialog} title=${t(`drafts.ask.${kind}`, { n: number(keys.length), ns })} onClose=${onClose}><form onSubmit=${submit}>
-    ${drafts.map(draft => html`<section key=${draft.key} class="part"><h3 class="mono">${apparent(draft.key)}</h3><${Look} ns=${ns} name=${draft.key} version=${draft.version}
+  const { submit, busy, error } = useSubmit(async () => { await act(); toast(t(`drafts.done.${kind}`, { n: formatNumber(keys.length) })); }, onDone);
+  return html`<${Dialog} title=${t(`drafts.ask.${kind}`, { n: formatNumber(keys.length), ns })} onClose=${onClose}><form onSubmit=${submit}>
+    ${drafts.map(draft => html`<section key=${draft.key} class="part"><h3 class="mono">${escapeInvisible(draft.key)}</h3><${DraftDiff} ns=${ns} name=${draft.key} version=${draft.version}
       onSeen=${after => setSeen(old => ({ ...old, [draft.key]: after }))} /></section>`)}
-    ${goesOut && html`<${Marked} contents=${Object.values(seen)} />`}
+    ${goesOut && html`<${ConflictMarkerWarning} contents=${Object.values(seen)} />`}
     ${error && html`<div class="banner bad" role="alert">${error.message}</div>`}
-    ${kind === 'publish' && html`<${Signature} comment=${comment} onComment=${setComment} />`}
+    ${kind === 'publish' && html`<${AuthorCommentFields} comment=${comment} onComment=${setComment} />`}
     <div class="actions"><button type="button" onClick=${onClose}>${t('cancel')}</button>
       <button class=${kind === 'discard' ? 'danger' : 'primary'} type="submit" disabled=${busy || (goesOut && keys.some(key => !seen[key]))}>${t(`drafts.${kind}`)}</button></div></form></${Dialog}>`;
 }
 
-/** @param {{ns: string, beside: import('./names.js').Beside, review: boolean}} props */
-export function Drafts({ ns, beside, review }) {
+/** @param {{ns: string, nsState: import('./namespaces.js').NamespaceState, review: boolean}} props */
+export function Drafts({ ns, nsState, review }) {
   const [chosen, setChosen] = useState(/** @type {string[]} */ ([]));
   const [kind, setKind] = useState(/** @type {string|null} */ (null));
-  const all = beside.drafts;
+  const all = nsState.drafts;
   const asked = route.value.query.get('draft');
   useEffect(() => {
     if (!asked || !all.some(draft => draft.key === asked)) return;
     setChosen([asked]);
     setKind('publish');
-    tell({ draft: '' }, true);
+    setQuery({ draft: '' }, true);
   }, [asked, all]);
   if (!all.length) return html`<p class="empty">${t(review ? 'drafts.none.review' : 'drafts.none')}</p>`;
   const picked = all.filter(draft => chosen.includes(draft.key));
-  const done = () => { setKind(null); setChosen([]); beside.again(); };
+  const done = () => { setKind(null); setChosen([]); nsState.refresh(); };
   const flip = key => setChosen(chosen.includes(key) ? chosen.filter(one => one !== key) : [...chosen, key]);
   const looked = route.value.query.get('look');
   const late = picked.filter(draft => draft.outdated);
@@ -78,20 +78,20 @@ export function Drafts({ ns, beside, review }) {
         <th scope="col"><span class="unseen">${t('releases.see')}</span></th></tr></thead>
       <tbody>${all.map(draft => html`<tr key=${draft.key}>
         <td><input type="checkbox" aria-label=${draft.key} checked=${chosen.includes(draft.key)} onChange=${() => flip(draft.key)} /></td>
-        <th scope="row" class="long"><a class="mono" href=${`${link('config', ns, draft.key)}${draft.kind === 'PUT' ? '?take=1' : ''}`}>${apparent(draft.key)}</a>${
+        <th scope="row" class="long"><a class="mono" href=${`${link('config', ns, draft.key)}${draft.kind === 'PUT' ? '?take=1' : ''}`}>${escapeInvisible(draft.key)}</a>${
           draft.kind === 'DELETE' && html` <span class="badge bad flat">${t('kind.DELETE')}</span>`}</th>
         <td>${draft.author}</td><td><${Age} ms=${draft.timeMs} /></td><td>${draft.comment}</td>
-        <td>${draft.first && html`<span class="badge warn">${inShort({ percent: 100, labels: {}, addresses: [], ...draft.first })}</span> `}
+        <td>${draft.first && html`<span class="badge warn">${describeAudience({ percent: 100, labels: {}, addresses: [], ...draft.first })}</span> `}
           ${draft.outdated ? html`<span class="badge bad">${t('drafts.outdated', { n: draft.live })}</span>`
             : draft.approvedBy ? html`<span class="badge ok">${t('drafts.approved', { by: draft.approvedBy })}</span>`
               : review ? html`<span class="badge warn">${t(draft.byProgram ? 'drafts.waits.program' : 'drafts.waits', { n: draft.approvalsMissing })}</span>` : '–'}</td>
         <td class="row-actions"><button type="button" class="plain" aria-expanded=${String(looked === draft.key)} aria-label=${`${t('releases.see')} ${draft.key}`}
-          onClick=${() => tell({ look: looked === draft.key ? '' : draft.key }, true)}>${t('releases.see')}</button></td></tr>
-        ${looked === draft.key && html`<tr key="looked"><td colspan="7"><${Look} ns=${ns} name=${draft.key} version=${draft.version} /></td></tr>`}`)}</tbody></table></div>
+          onClick=${() => setQuery({ look: looked === draft.key ? '' : draft.key }, true)}>${t('releases.see')}</button></td></tr>
+        ${looked === draft.key && html`<tr key="looked"><td colspan="7"><${DraftDiff} ns=${ns} name=${draft.key} version=${draft.version} /></td></tr>`}`)}</tbody></table></div>
     ${late.length > 0 && html`<p class="banner warn" role="status">${t('drafts.late', { keys: late.map(draft => draft.key).join(', ') })}</p>`}
     <div class="actions">
       <button type="button" class="danger" disabled=${!picked.length} onClick=${() => setKind('discard')}>${t('drafts.discard')}</button>
       ${review && html`<button type="button" id="approve" disabled=${!picked.length || own} title=${own ? t('drafts.own') : undefined} onClick=${() => setKind('approve')}>${t('drafts.approve')}</button>`}
       <button type="button" id="publish-drafts" class="primary" disabled=${!ready} onClick=${() => setKind('publish')}>${t('drafts.publish')}</button></div>
-    ${kind && html`<${Decide} ns=${ns} kind=${kind} drafts=${picked} onClose=${() => setKind(null)} onDone=${done} />`}`;
+    ${kind && html`<${DraftsDialog} ns=${ns} kind=${kind} drafts=${picked} onClose=${() => setKind(null)} onDone=${done} />`}`;
 }

@@ -1,21 +1,21 @@
 // What was changed together in a namespace, and the way back.
 import { html, useEffect, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
-import { number, t } from '../i18n.js';
+import { formatNumber, t } from '../i18n.js';
 import { ABSENT } from '../logic/draft.js';
-import { apparent } from '../logic/marks.js';
-import { Age } from '../parts/age.js';
-import { usePolled, useSubmit } from '../parts/asked.js';
-import { Compare } from '../parts/compare.js';
-import { Dialog } from '../parts/dialog.js';
-import { Skeleton } from '../parts/skeleton.js';
-import { author, link, route, tell, toast } from '../state.js';
-import { nameOf } from './conflict.js';
-import { Clients, Progress, useDelivery } from './delivery.js';
-import { Signature } from './signature.js';
+import { escapeInvisible } from '../logic/invisible.js';
+import { Age } from '../components/age.js';
+import { usePolled, useSubmit } from '../hooks/requests.js';
+import { ValueDiff } from '../components/value-diff.js';
+import { Dialog } from '../components/dialog.js';
+import { Skeleton } from '../components/skeleton.js';
+import { author, link, route, setQuery, toast } from '../state.js';
+import { versionLabel } from './conflict.js';
+import { InstanceTable, DeliveryProgress, useDelivery } from './delivery.js';
+import { AuthorCommentFields } from './author-comment-fields.js';
 
 const SHOWN = 50;
-const AGAIN_S = 5;
+const POLL_S = 5;
 
 const valueOf = side => (side.value === null ? { ...ABSENT, version: side.version } : side);
 
@@ -32,12 +32,12 @@ function useRelease(ns, n) {
 
 const Changes = ({ changes, back }) => html`${changes.map(change => {
   const [before, after] = back ? [change.after, change.before] : [change.before, change.after];
-  return html`<section key=${change.key} class="part" aria-label=${change.key}><h2 class="mono">${apparent(change.key)}</h2>
-    ${before.kept && after.kept ? html`<${Compare} name=${change.key} before=${valueOf(before)} after=${valueOf(after)} labels=${[nameOf(before), nameOf(after)]} />`
+  return html`<section key=${change.key} class="part" aria-label=${change.key}><h2 class="mono">${escapeInvisible(change.key)}</h2>
+    ${before.kept && after.kept ? html`<${ValueDiff} name=${change.key} before=${valueOf(before)} after=${valueOf(after)} labels=${[versionLabel(before), versionLabel(after)]} />`
       : html`<p class="quiet">${t('releases.gone')}</p>`}</section>`;
 })}`;
 
-function Undo({ ns, release, onClose, onDone }) {
+function RollbackDialog({ ns, release, onClose, onDone }) {
   const n = release.number;
   const [comment, setComment] = useState(t('releases.undo.comment', { n }));
   const { submit, busy, error } = useSubmit(async () => {
@@ -47,30 +47,30 @@ function Undo({ ns, release, onClose, onDone }) {
   return html`<${Dialog} title=${t('releases.undo.title', { n, ns })} onClose=${onClose}><form onSubmit=${submit}>
     <${Changes} changes=${release.changes} back />
     ${error && html`<div class="banner bad" role="alert">${error.message}</div>`}
-    <${Signature} comment=${comment} onComment=${setComment} required />
+    <${AuthorCommentFields} comment=${comment} onComment=${setComment} required />
     <div class="actions"><button type="button" onClick=${onClose}>${t('cancel')}</button>
       <button class="primary" type="submit" disabled=${busy}>${t('releases.undo.go', { ns })}</button></div></form></${Dialog}>`;
 }
 
 /** Of older releases most is not there any more. */
-function Arrived({ ns, zxid }) {
+function ReleaseDelivery({ ns, zxid }) {
   const delivery = useDelivery(ns, zxid);
-  return delivery && html`<${Progress} counts=${delivery} latency=${delivery.latencyMicros} /><${Clients} clients=${delivery.clients} />`;
+  return delivery && html`<${DeliveryProgress} counts=${delivery} latency=${delivery.latencyMicros} /><${InstanceTable} clients=${delivery.clients} />`;
 }
 
 /** Nothing opens before it is known what would come back. */
-function TakeBack({ ns, n, onClose, onDone }) {
+function RollbackLoader({ ns, n, onClose, onDone }) {
   const { answer, error } = useRelease(ns, n);
   useEffect(() => { if (error) { toast(error.message, 'bad'); onClose(); } }, [error]);
-  return answer && html`<${Undo} ns=${ns} release=${answer} onClose=${onClose} onDone=${onDone} />`;
+  return answer && html`<${RollbackDialog} ns=${ns} release=${answer} onClose=${onClose} onDone=${onDone} />`;
 }
 
-function One({ ns, n, newest }) {
+function ReleaseDetails({ ns, n, newest }) {
   const { answer, error } = useRelease(ns, n);
   if (error) return html`<div class="banner bad" role="alert">${error.message}</div>`;
   if (!answer) return html`<${Skeleton} rows=${3} />`;
   return html`<div class="part release">
-    ${newest && html`<${Arrived} ns=${ns} zxid=${answer.zxid} />`}
+    ${newest && html`<${ReleaseDelivery} ns=${ns} zxid=${answer.zxid} />`}
     ${n > 1 && html`<p><a href=${`${link('config', ns)}?at=${n - 1}`}>${t('releases.before')}</a></p>`}
     <${Changes} changes=${answer.changes} />
   </div>`;
@@ -81,12 +81,12 @@ const Reviewed = ({ release }) => release.approvedBy && html`<div class="quiet">
   { authors: (release.draftedBy ?? []).join(', '), approvers: release.approvedBy.join(', ') })}</div>`;
 
 /** A few of the keys that a release changed. */
-const Keys = ({ ns, release }) => html`${release.changes.slice(0, 3).map(change => html`<a class="mono" href=${link('config', ns, change.key)}>${apparent(change.key)}</a> `)}
-  ${release.changed > 3 && html`<span class="quiet">+${number(release.changed - 3)}</span>`}`;
+const Keys = ({ ns, release }) => html`${release.changes.slice(0, 3).map(change => html`<a class="mono" href=${link('config', ns, change.key)}>${escapeInvisible(change.key)}</a> `)}
+  ${release.changed > 3 && html`<span class="quiet">+${formatNumber(release.changed - 3)}</span>`}`;
 
 export function Releases({ ns, mayWrite }) {
   const [before, setBefore] = useState(/** @type {number[]} */ ([]));
-  const { answer, error, again } = usePolled(() => api.releases(ns, SHOWN, before.at(-1)), AGAIN_S, [ns, before.at(-1)]);
+  const { answer, error, refresh } = usePolled(() => api.releases(ns, SHOWN, before.at(-1)), POLL_S, [ns, before.at(-1)]);
   const open = Number(route.value.query.get('release'));
   const [undoing, setUndoing] = useState(0);
   if (error && !answer) return html`<div class="banner bad" role="alert">${error.message}</div>`;
@@ -101,10 +101,10 @@ export function Releases({ ns, mayWrite }) {
         <td>${release.kind !== 'CHANGE' && html`<span class="badge flat">${t(`release.${release.kind}`)}</span> `}${release.comment}</td>
         <td class="row-actions">${mayWrite && html`<button type="button" class="plain undo" aria-label=${`${t('releases.undo')} ${release.number}`} onClick=${() => setUndoing(release.number)}>${t('releases.undo')}</button>`}
           <button type="button" class="plain" aria-expanded=${String(open === release.number)} aria-label=${`${t('releases.see')} ${release.number}`}
-          onClick=${() => tell({ release: open === release.number ? '' : release.number }, true)}>${t('releases.see')}</button></td></tr>
-      ${open === release.number && html`<tr key="open"><td colspan="6"><${One} ns=${ns} n=${release.number} newest=${i === 0 && !before.length} /></td></tr>`}`)}</tbody>
+          onClick=${() => setQuery({ release: open === release.number ? '' : release.number }, true)}>${t('releases.see')}</button></td></tr>
+      ${open === release.number && html`<tr key="open"><td colspan="6"><${ReleaseDetails} ns=${ns} n=${release.number} newest=${i === 0 && !before.length} /></td></tr>`}`)}</tbody>
   </table></div>
-  ${undoing > 0 && html`<${TakeBack} key=${undoing} ns=${ns} n=${undoing} onClose=${() => setUndoing(0)} onDone=${() => { setUndoing(0); again(); }} />`}
+  ${undoing > 0 && html`<${RollbackLoader} key=${undoing} ns=${ns} n=${undoing} onClose=${() => setUndoing(0)} onDone=${() => { setUndoing(0); refresh(); }} />`}
   ${(before.length > 0 || answer.next) && html`<div class="row">
     <button type="button" disabled=${!before.length} onClick=${() => setBefore(before.slice(0, -1))}>${t('page.previous')}</button>
     <button type="button" disabled=${!answer.next} onClick=${() => setBefore([...before, answer.next])}>${t('page.next')}</button></div>`}`;

@@ -1,15 +1,15 @@
 // What has happened, newest first: releases, leaders, members, locks that were taken away.
 import { html, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
-import { clock, t } from '../i18n.js';
-import { usePolled } from '../parts/asked.js';
-import { Icon } from '../parts/icon.js';
-import { Skeleton } from '../parts/skeleton.js';
-import { NamespaceLink } from '../config/names.js';
+import { formatRecent, t } from '../i18n.js';
+import { usePolled } from '../hooks/requests.js';
+import { Icon } from '../components/icon.js';
+import { Skeleton } from '../components/skeleton.js';
+import { NamespaceLink } from '../config/namespaces.js';
 import { link } from '../state.js';
-import { Changed } from './changed.js';
+import { ReleaseSummary } from './release-summary.js';
 
-const AGAIN_S = 3;
+const POLL_S = 3;
 const SHOWN = 30;
 /** Of which the page tells values at once: each is a request. */
 const EARLY = 4;
@@ -20,7 +20,7 @@ const ICONS = { release: 'release', leader: 'leader', down: 'offline', up: 'serv
 
 function Release({ event, early }) {
   const address = `${link('config', event.namespace)}?tab=releases&release=${event.number}`;
-  return html`<${NamespaceLink} ns=${event.namespace} /> <${Changed} event=${event} address=${address} early=${early} /> <span class="quiet">${event.author}${event.comment && ` · “${event.comment}”`}</span>`;
+  return html`<${NamespaceLink} ns=${event.namespace} /> <${ReleaseSummary} event=${event} address=${address} early=${early} /> <span class="quiet">${event.author}${event.comment && ` · “${event.comment}”`}</span>`;
 }
 
 const Lock = ({ event }) => html`${t('timeline.lock', { name: event.name, owner: event.owner || event.session })}
@@ -33,11 +33,11 @@ function What({ event, early }) {
     ${event.kind === 'down' && event.seenBy && html` <span class="quiet">${t('timeline.seen', { n: event.seenBy.length, ids: event.seenBy.join(', ') })}</span>`}`;
 }
 
-/** @param {{span: import('../logic/span.js').Span|null}} props only what happened then */
+/** @param {{span: import('../logic/time-range.js').Span|null}} props only what happened then */
 export function Timeline({ span }) {
   const [more, setLimit] = useState(SHOWN);
   const limit = span ? SEARCHED : more;
-  const { answer, error } = usePolled(() => api.timeline(limit), AGAIN_S, [limit]);
+  const { answer, error } = usePolled(() => api.timeline(limit), POLL_S, [limit]);
   if (error && !answer) return html`<p class="quiet">${error.message}</p>`;
   if (!answer) return html`<${Skeleton} />`;
   const events = answer.events.filter(event => !span || (event.timeMs >= span.from && event.timeMs <= span.to)).slice(0, SHOWN_MAX);
@@ -45,10 +45,10 @@ export function Timeline({ span }) {
   /** Releases and locks are kept; the servers remember by themselves what happened to them. */
   const unknown = !cut && answer.events.length < limit && answer.serversSinceMs > (span?.from ?? 0);
   const first = events.filter(event => event.kind === 'release').slice(0, EARLY);
-  const since = unknown && html`<p class="quiet">${t('timeline.since', { time: clock(answer.serversSinceMs) })}</p>`;
+  const since = unknown && html`<p class="quiet">${t('timeline.since', { time: formatRecent(answer.serversSinceMs) })}</p>`;
   if (!events.length) return html`<p class="quiet" id="timeline">${t(cut ? 'timeline.far' : span ? 'timeline.nothing' : 'timeline.none')}</p>${since}`;
   return html`<ol class="timeline" id="timeline">${events.map(event => html`<li key=${`${event.timeMs} ${event.kind} ${event.namespace ?? event.server} ${event.number}`}>
-      <span class="quiet">${clock(event.timeMs)}</span><${Icon} name=${ICONS[event.kind]} /><span><${What} event=${event} early=${first.includes(event)} /></span></li>`)}</ol>
+      <span class="quiet">${formatRecent(event.timeMs)}</span><${Icon} name=${ICONS[event.kind]} /><span><${What} event=${event} early=${first.includes(event)} /></span></li>`)}</ol>
     ${since}
     ${cut && html`<p class="quiet">${t('timeline.far')}</p>`}
     ${!span && answer.events.length === limit && limit < SHOWN_MAX && html`<p><button type="button" onClick=${() => setLimit(Math.min(SHOWN_MAX, limit * 4))}>${t('timeline.more')}</button></p>`}`;

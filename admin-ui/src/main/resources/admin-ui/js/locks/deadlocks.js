@@ -1,14 +1,14 @@
 // Clients that wait for each other in a circle, drawn as one, with a way out.
 import { html } from '../../vendor/ui.js';
 import * as api from '../api.js';
-import { number, t } from '../i18n.js';
-import { circle, calledShortly } from '../logic/circle.js';
-import { named } from '../logic/who.js';
-import { Age } from '../parts/age.js';
-import { usePolled } from '../parts/asked.js';
+import { formatNumber, t } from '../i18n.js';
+import { cycleLayout, shortNames } from '../logic/wait-cycle.js';
+import { withOwnerLabels } from '../logic/instance-names.js';
+import { Age } from '../components/age.js';
+import { usePolled } from '../hooks/requests.js';
 import { link } from '../state.js';
-import { Head } from './parts.js';
-import { DeadlockTold } from './told.js';
+import { TableHead } from './shared.js';
+import { DeadlockSummary } from './summaries.js';
 
 const ROOM = { width: 440, height: 180, gap: 60 };
 const LETTERS = 22;
@@ -16,8 +16,8 @@ const short = text => (text.length > LETTERS ? `${text.slice(0, LETTERS - 1)}…
 const nameOf = one => one.owner || one.session;
 
 /** Each arrow leads to who holds the lock that is written at it. */
-function Circle({ cycle }) {
-  const points = circle(cycle.length, ROOM);
+function CycleDiagram({ cycle }) {
+  const points = cycleLayout(cycle.length, ROOM);
   const text = cycle.map(one => t('deadlock.waits', { owner: nameOf(one), name: one.waitsFor.name })).join('; ');
   return html`<svg class="circle" viewBox=${`0 0 ${ROOM.width} ${ROOM.height}`} role="img" aria-label=${text}>
     <defs><marker id="arrow" viewBox="0 0 8 8" refX="7" refY="4" markerWidth="7" markerHeight="7" orient="auto"><path d="M0 0L8 4L0 8" /></marker></defs>
@@ -28,7 +28,7 @@ function Circle({ cycle }) {
 }
 
 /** @param name of who waits @param next who waits for what he holds */
-function Way({ one, name, next, answer, at, onTake }) {
+function WaitRow({ one, name, next, answer, at, onTake }) {
   const { waitsFor } = one;
   const take = () => onTake({ lock: waitsFor, entry: { entry: waitsFor.entry, token: waitsFor.token, owner: one.owner, session: one.session }, held: false });
   return html`<tr><th scope="row" title=${`${nameOf(one)} ${one.session}`}>${name}</th>
@@ -42,15 +42,15 @@ function Way({ one, name, next, answer, at, onTake }) {
 
 /** The deadlocks of one kind, under their banner. */
 function Cycles({ certain, sessions, answer, at, onTake }) {
-  const cycles = answer.deadlocks.filter(deadlock => Boolean(deadlock.certain) === certain).map(deadlock => named(deadlock.cycle, sessions));
+  const cycles = answer.deadlocks.filter(deadlock => Boolean(deadlock.certain) === certain).map(deadlock => withOwnerLabels(deadlock.cycle, sessions));
   if (cycles.length === 0) return null;
-  const n = number(cycles.length);
+  const n = formatNumber(cycles.length);
   return html`${certain ? html`<div class="banner bad" role="alert">${t('locks.deadlocks.long', { n })}</div>`
     : html`<div class="banner warn" role="status">${t('locks.deadlocks.possible', { n })}</div>`}
-    ${cycles.map(cycle => html`<${DeadlockTold} names=${calledShortly(cycle)} /><div class="columns" key=${cycle[0].waitsFor.token}><table>
-      <${Head} names=${['owner', 'deadlocks.holds', 'deadlocks.waits', 'since.held', 'deadlocks.frees']} last=${t('locks.actions')} />
-      <tbody>${cycle.map((one, i) => html`<${Way} one=${one} name=${calledShortly(cycle)[i]} next=${calledShortly(cycle).at(i - 1)} answer=${answer} at=${at} onTake=${onTake} />`)}</tbody>
-    </table><${Circle} cycle=${cycle} /></div>`)}`;
+    ${cycles.map(cycle => html`<${DeadlockSummary} names=${shortNames(cycle)} /><div class="columns" key=${cycle[0].waitsFor.token}><table>
+      <${TableHead} names=${['owner', 'deadlocks.holds', 'deadlocks.waits', 'since.held', 'deadlocks.frees']} last=${t('locks.actions')} />
+      <tbody>${cycle.map((one, i) => html`<${WaitRow} one=${one} name=${shortNames(cycle)[i]} next=${shortNames(cycle).at(i - 1)} answer=${answer} at=${at} onTake=${onTake} />`)}</tbody>
+    </table><${CycleDiagram} cycle=${cycle} /></div>`)}`;
 }
 
 /** Renders nothing without deadlocks. @param sessions by id @param onTake receives the wait to end; absent without permission */

@@ -3,7 +3,7 @@
 /** @typedef {{allowed: boolean, some: boolean, because: string}} Decision `some`: of something at or below the target */
 
 /** A role's rules as people type them, one a line. @param {string} text */
-export const rulesOf = text => text.split('\n').map(line => line.trim()).filter(Boolean);
+export const parseRules = text => text.split('\n').map(line => line.trim()).filter(Boolean);
 
 /** Configuration is what rules are about unless they say otherwise. @param {string} rule */
 const targetIn = rule => {
@@ -16,7 +16,7 @@ const covers = (wide, target) => (wide.endsWith('*') ? target.startsWith(wide.sl
   : target === wide || wide.endsWith(':') ? target.startsWith(wide) : target.startsWith(`${wide.replace(/\/$/, '')}/`));
 
 /** What rules let somebody change and not see, which nobody wants. @param {string[]} rules */
-export function unseen(rules) {
+export function writeOnlyTargets(rules) {
   const of = (/** @type {string} */ verb) => rules.filter(rule => rule.startsWith(`${verb} `)).map(targetIn);
   const seen = of('read');
   return of('write').filter(target => !seen.some(wide => covers(wide, target)));
@@ -26,26 +26,26 @@ export function unseen(rules) {
  * Which words tell why somebody was not let in; null for the server's own.
  * @param {Error & {status?: number}} error
  */
-export const refusalOf = error => ({ 401: 'signin.wrong', 429: 'signin.slow' })[error.status ?? 0] ?? null;
+export const signInErrorKey = error => ({ 401: 'signin.wrong', 429: 'signin.slow' })[error.status ?? 0] ?? null;
 
 /** The same where one has signed in, and says the old password again. @param {Error & {status?: number}} error */
-export const ownRefusalOf = error => (error.status === 403 ? 'account.wrong' : refusalOf(error));
+export const passwordErrorKey = error => (error.status === 403 ? 'account.wrong' : signInErrorKey(error));
 
 /** The same key in decisions and records. @param {string} namespace @param {string} key */
-export const targetOf = (namespace, key) => `config:${namespace}/${key}`;
+export const keyTarget = (namespace, key) => `config:${namespace}/${key}`;
 
 /**
  * The key that a record is about; null if it is about something else.
  * @param {string} target
  * @return {[namespace: string, key: string]|null}
  */
-export function keyOf(target) {
+export function parseKeyTarget(target) {
   const [, namespace, key] = /^config:([^/]+)\/(.+)$/s.exec(target) ?? [];
   return key ? [namespace, key] : null;
 }
 
 /** What a record is about: that of a large release names its keys apart. @param {{target: string, keys?: string[]}} record */
-export const targetsOf = record => record.keys?.map(key => record.target + key) ?? [record.target];
+export const recordTargets = record => record.keys?.map(key => record.target + key) ?? [record.target];
 
 /** The role of applications on the client port that have not signed in. */
 export const ANONYMOUS = 'anonymous';
@@ -54,23 +54,23 @@ export const ANONYMOUS = 'anonymous';
 export const WHEN_OPEN = 'anonymous-when-open';
 
 /** What users and tokens can be given. @param {{name: string}[]} roles */
-export const rolesToGive = roles => roles.map(role => role.name).filter(name => ![ANONYMOUS, WHEN_OPEN].includes(name));
+export const assignableRoles = roles => roles.map(role => role.name).filter(name => ![ANONYMOUS, WHEN_OPEN].includes(name));
 
 /** The role that comes with the server for who edits one namespace. @param {string} namespace */
-export const editorOf = namespace => `editor:${namespace}`;
+export const editorRole = namespace => `editor:${namespace}`;
 
 /** The rules of that role until somebody changes it. */
-const FIRST = ['read config:', 'write config:', 'read lock:', 'lock lock:', 'read path:/', 'write path:/'];
+const DEFAULT_ANONYMOUS_RULES = ['read config:', 'write config:', 'read lock:', 'lock lock:', 'read path:/', 'write path:/'];
 
 /** @param {string[]} rules */
-export const areFirst = rules => rules.join('\n') === FIRST.join('\n');
+export const areDefaultAnonymousRules = rules => rules.join('\n') === DEFAULT_ANONYMOUS_RULES.join('\n');
 
 /**
  * What the client port allows without signing in. `wide`: to change everything of a kind. `kept`: the rules of before. `version`: of
  * the role that says it.
  * @param {{name: string, rules: string[], version?: number}[]} roles
  */
-export function portOf(roles) {
+export function clientPortState(roles) {
   const of = (/** @type {string} */ name) => roles.find(role => role.name === name)?.rules ?? [];
   const rules = of(ANONYMOUS);
   return {
@@ -87,7 +87,7 @@ const VERBS = ['read', 'write', 'administer'];
  * @param {string[]} rules
  * @return {{area: string, verb: string, names: string[]}[]}
  */
-export function gridOf(rules) {
+export function permissionGrid(rules) {
   const parts = rules.map(rule => [rule.slice(0, rule.indexOf(' ')), rule.slice(rule.indexOf(' ') + 1)]);
   return AREAS.flatMap(([area, starts]) => VERBS.map(verb => ({
     area, verb,
@@ -108,7 +108,7 @@ const NEXT = new RegExp(`, (?=new password(?:, |$)|(?:${FIELDS.join('|')}) )`);
  * @param {string} detail
  * @return {{field: string, values: string[]}[]}
  */
-export const changesIn = detail => detail.split(NEXT).map(piece => {
+export const parseAuditDetail = detail => detail.split(NEXT).map(piece => {
   const field = piece === 'new password' ? 'password' : piece.slice(0, piece.indexOf(' '));
   if (field === 'password') return { field, values: [] };
   return FIELDS.includes(field) ? { field, values: piece.slice(field.length + 1).split(' -> ') } : { field: '', values: [piece] };
@@ -121,13 +121,13 @@ export const ACTIONS = ['make', 'change', 'delete', 'expire', 'change ACL', 'ove
  * From when until when the address asks for records, in ms since 1970; 0 for any. A `day` is by the reader's clock.
  * @param {URLSearchParams} query
  */
-export function timesIn(query) {
+export function parseTimeFilter(query) {
   const day = Date.parse(`${query.get('day')}T00:00`);
   return day ? { since: day, until: day + DAY_MS - 1 } : { since: Number(query.get('since')) || 0, until: Number(query.get('until')) || 0 };
 }
 
 /** How long a new token may live, in days; 0 without an end. */
-export const LIVES = [1, 30, 90, 365, 0];
+export const TOKEN_LIFETIMES = [1, 30, 90, 365, 0];
 
 /** As the server takes it. @param {string} name @param {string[]} roles @param {number} days */
-export const tokenWish = (name, roles, days) => ({ name: name.trim(), roles, ...(days ? { expiresInMs: days * DAY_MS } : { neverExpires: true }) });
+export const tokenRequest = (name, roles, days) => ({ name: name.trim(), roles, ...(days ? { expiresInMs: days * DAY_MS } : { neverExpires: true }) });

@@ -33,7 +33,7 @@ export const choiceOf = ({ percent, labels, addresses }) =>
 export const isEverybody = ({ percent, labels, addresses }) => percent === 100 && !Object.keys(labels).length && !addresses.length;
 
 /** In a few signs. @param {Audience} audience */
-export const inShort = ({ percent, labels, addresses }) => [
+export const describeAudience = ({ percent, labels, addresses }) => [
   ...(percent < 100 ? [`${percent} %`] : []), ...Object.entries(labels).map(([name, value]) => `${name}=${value}`), ...addresses,
 ].join(', ');
 

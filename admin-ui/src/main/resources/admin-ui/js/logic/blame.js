@@ -1,5 +1,5 @@
 // Which version each line of a text came with.
-import { changes, lines } from './merge.js';
+import { diffLines, splitLines } from './merge.js';
 
 /** @typedef {{version: number, text: string}} Told a version of a text */
 
@@ -10,12 +10,12 @@ import { changes, lines } from './merge.js';
  */
 export function blame(texts) {
   const [first, ...later] = texts;
-  let told = lines(first.text).map(line => ({ version: first.version, line }));
+  let told = splitLines(first.text).map(line => ({ version: first.version, line }));
   for (const { version, text } of later) {
     /** @type {typeof told} */
     const next = [];
     let at = 0;
-    for (const change of changes(told.map(one => one.line), lines(text))) {
+    for (const change of diffLines(told.map(one => one.line), splitLines(text))) {
       next.push(...told.slice(at, change.from), ...change.lines.map(line => ({ version, line })));
       at = change.to;
     }

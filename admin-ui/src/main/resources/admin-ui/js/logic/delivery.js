@@ -13,28 +13,28 @@ export const STATES = ['applied', 'unconfirmed', 'gray', 'pending', 'restart', '
 export const hasPublished = ({ state }) => state === 'applied' || state === 'unconfirmed';
 
 /** @param {string} state @return {state is State} */
-export const isKnown = state => /** @type {string[]} */ (STATES).includes(state);
+export const isKnownState = state => /** @type {string[]} */ (STATES).includes(state);
 
 /**
  * How many clients are in each state that any is in. States that this page does not know come last.
  * @param {Record<string, any>} report a count by the name of each state, and `clients`
  * @return {[state: string, n: number][]}
  */
-export function countsOf(report) {
+export function countByState(report) {
   /** @type {Map<string, number>} */
   const all = new Map(STATES.map(state => [state, report[state] ?? 0]));
-  for (const { state } of /** @type {Client[]} */ (report.clients ?? [])) if (!isKnown(state)) all.set(state, (all.get(state) ?? 0) + 1);
+  for (const { state } of /** @type {Client[]} */ (report.clients ?? [])) if (!isKnownState(state)) all.set(state, (all.get(state) ?? 0) + 1);
   return [...all].filter(([, n]) => n > 0);
 }
 
 /** @param {Record<string, any>} report */
-export const totalOf = report => countsOf(report).reduce((sum, [, n]) => sum + n, 0);
+export const totalCount = report => countByState(report).reduce((sum, [, n]) => sum + n, 0);
 
 /** A value that fits into a sentence. */
 const SHORT = 40;
 
 /** @param {{value?: string|null, encoding?: string}|undefined} content @return {string} empty if it is too long, or no text */
-export const inSentence = content => (typeof content?.value === 'string' && content.encoding !== 'base64' && content.value.length <= SHORT && !/[\n\r\0]/.test(content.value)
+export const inlineValue = content => (typeof content?.value === 'string' && content.encoding !== 'base64' && content.value.length <= SHORT && !/[\n\r\0]/.test(content.value)
   ? content.value : '');
 
 /**
@@ -42,7 +42,7 @@ export const inSentence = content => (typeof content?.value === 'string' && cont
  * @param {Client[]} clients
  * @return {{release: number, n: number, value?: string}[]}
  */
-export function grayOf(clients) {
+export function groupByGrayRelease(clients) {
   /** @type {Map<number, {release: number, n: number, value?: string}>} */
   const all = new Map();
   for (const { state, grayValues = [] } of clients) {
@@ -61,7 +61,7 @@ export function grayOf(clients) {
  * @param {T} release @param {T[]} all
  * @return {T[]}
  */
-export const above = (release, all) => all.filter(other => (other.priority - release.priority || other.number - release.number) > 0
+export const overridingReleases = (release, all) => all.filter(other => (other.priority - release.priority || other.number - release.number) > 0
   && other.keys.some(({ key }) => release.keys.some(one => one.key === key)));
 
 /**
@@ -72,7 +72,7 @@ export const above = (release, all) => all.filter(other => (other.priority - rel
 export const heldVersion = (revisions, zxid) => revisions.find(revision => BigInt(revision.zxid) <= BigInt(zxid))?.version ?? null;
 
 /** Those who follow one of these keys. @template {{prefix: string}} T @param {T[]} clients @param {string[]} keys @return {T[]} */
-export const followersOf = (clients, keys) => clients.filter(({ prefix }) =>
+export const subscribersOf = (clients, keys) => clients.filter(({ prefix }) =>
   keys.some(key => !prefix || key === prefix || key.startsWith(`${prefix}/`)));
 
 /**

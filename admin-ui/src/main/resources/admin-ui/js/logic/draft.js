@@ -25,7 +25,7 @@ export const draftOf = shown => ({ base: shown, value: shown.value, encoding: sh
 /** @param {Draft} draft */
 export const isEdited = draft => !sameContent(draft, draft.base);
 /** @param {Draft} draft @param {Content} content @return {Draft} */
-export const edited = (draft, content) => ({ base: draft.base, value: content.value, encoding: content.encoding });
+export const withContent = (draft, content) => ({ base: draft.base, value: content.value, encoding: content.encoding });
 
 /**
  * Somebody else's version, on which the reader wants to build: with his own value ...

@@ -1,13 +1,13 @@
 // What a reader looks for in tables: a part of any text that he sees there, whatever its case.
 
 /** @param {string} wanted @param {(string|undefined)[]} texts */
-export function found(wanted, ...texts) {
+export function matches(wanted, ...texts) {
   const part = wanted.trim().toLowerCase();
   return !part || texts.some(text => text?.toLowerCase().includes(part));
 }
 
 /** Each word somewhere in the texts. @param {string} words @param {(string|undefined|null)[]} texts */
-export const hasWords = (words, ...texts) => words.split(/\s+/).every(word => found(word, ...texts.map(text => text ?? '')));
+export const matchesAllWords = (words, ...texts) => words.split(/\s+/).every(word => matches(word, ...texts.map(text => text ?? '')));
 
 /** @typedef {{owner?: string, session: string, place?: number}} Entry of a lock's queue */
 /** @typedef {{path: string, name: string, holders: Entry[], queue: Entry[]}} Lock */
@@ -18,11 +18,11 @@ export const hasWords = (words, ...texts) => words.split(/\s+/).every(word => fo
  * @param {string} wanted
  * @param {number} places
  */
-export function narrowed(locks, wanted, places) {
+export function filterLocks(locks, wanted, places) {
   /** @param {Entry} entry */
-  const isFound = entry => found(wanted, entry.owner, entry.session);
+  const isFound = entry => matches(wanted, entry.owner, entry.session);
   return locks
-    .filter(lock => found(wanted, lock.path, lock.name) || [...lock.holders, ...lock.queue].some(isFound))
+    .filter(lock => matches(wanted, lock.path, lock.name) || [...lock.holders, ...lock.queue].some(isFound))
     .map(lock => {
       /** @param {Entry[]} all */
       const few = all => all.map((entry, i) => ({ ...entry, place: i + 1 }))

@@ -12,21 +12,21 @@ const BY_ENDING = new Map(Object.entries({
  * @template {keyof Rule} T
  * @param {string} key @param {Formats|null} formats @param {T} what
  */
-function set(key, formats, what) {
+function ruleFor(key, formats, what) {
   const rules = Object.entries(formats?.keys ?? {}).filter(([name, rule]) => rule[what]
     && (name.endsWith('*') ? key.startsWith(name.slice(0, -1)) : key === name));
   return rules.sort(([a], [b]) => b.length - a.length)[0]?.[1][what];
 }
 
 /** @param {string} key @param {Formats|null} formats */
-export const schemaOf = (key, formats) => set(key, formats, 'schema');
+export const schemaOf = (key, formats) => ruleFor(key, formats, 'schema');
 
 /** @param {string} key @param {Formats|null} [formats] @return {'json'|'yaml'|'properties'|'toml'|'xml'|'text'} */
 export function formatOf(key, formats = null) {
   const ending = /\.(\w+)$/.exec(key)?.[1].toLowerCase() ?? '';
-  const format = set(key, formats, 'format') ?? BY_ENDING.get(ending) ?? 'text';
+  const format = ruleFor(key, formats, 'format') ?? BY_ENDING.get(ending) ?? 'text';
   return /** @type {any} */ (format === 'any' ? 'text' : format);
 }
 
 /** Whether documents have a usual form, see tidy.js. @param {string} format @return {format is 'json'|'yaml'|'xml'} */
-export const hasForm = format => ['json', 'yaml', 'xml'].includes(format);
+export const canFormat = format => ['json', 'yaml', 'xml'].includes(format);

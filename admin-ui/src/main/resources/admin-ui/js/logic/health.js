@@ -13,7 +13,7 @@ const those = servers => ({ n: servers.length, ids: servers.map(s => s.serverId)
 export const isDeadlock = note => /^(possible )?deadlock:/.test(note);
 
 /** What is wrong with the members, the worst first. @param {Status} status @return {Verdict[]} */
-export function troubles(status) {
+export function memberProblems(status) {
   const members = status.servers.filter(s => s.kind !== 'NONE');
   const down = members.filter(s => s.state === 'down');
   const behind = members.filter(s => s.state !== 'up' && s.state !== 'down');
@@ -30,7 +30,7 @@ export function troubles(status) {
  * @param {(Error & {status?: number})|null} failure why nothing is heard now, if that is so
  * @return {Verdict} its `word` is a key of the dictionaries
  */
-export function verdict(status, failure) {
+export function clusterHealth(status, failure) {
   if (failure?.status === 403) return known('flat', 'hidden');
   if (failure) return known('bad', 'unreachable');
   if (!status) return known('warn', 'asking');
@@ -39,6 +39,6 @@ export function verdict(status, failure) {
   const noted = status.attention?.length ?? 0;
   const deadlocks = status.attention?.filter(isDeadlock) ?? [];
   const certain = deadlocks.filter(note => note.startsWith('deadlock:')).length;
-  return troubles(status)[0] ?? (certain ? known('warn', 'deadlocks', { n: certain })
+  return memberProblems(status)[0] ?? (certain ? known('warn', 'deadlocks', { n: certain })
     : deadlocks.length ? known('warn', 'possibleDeadlocks', { n: deadlocks.length }) : noted ? known('warn', 'attention', { n: noted }) : known('ok', 'serving', { id: status.serverId }));
 }

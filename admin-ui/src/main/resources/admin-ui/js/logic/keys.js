@@ -24,10 +24,10 @@ function search(names, name, from = 0, to = names.length) {
 }
 
 /** @param {string[]} keys */
-export const listOf = keys => keys.map(packed).sort();
+export const toKeyList = keys => keys.map(packed).sort();
 
 /** @param {string[]} names @param {string} key */
-export function has(names, key) {
+export function hasKey(names, key) {
   const name = packed(key);
   return names[search(names, name)] === name;
 }
@@ -37,7 +37,7 @@ export function has(names, key) {
  * @param {string[]} names
  * @param {{key: string, deleted?: boolean}[]} events
  */
-export function after(names, events) {
+export function applyEvents(names, events) {
   let next = names;
   for (const event of events) {
     const name = packed(event.key);
@@ -52,7 +52,7 @@ export function after(names, events) {
 }
 
 /** The names that contain a text, whatever its case. @param {string[]} names @param {string} text */
-export function matching(names, text) {
+export function filterKeys(names, text) {
   const wanted = packed(text.toLowerCase());
   return wanted ? names.filter(name => name.toLowerCase().includes(wanted)) : names;
 }
@@ -75,7 +75,7 @@ export function matching(names, text) {
  * @param {{path: string, name: string}} row
  * @param {string} text
  */
-export function marked(row, text) {
+export function splitMatch(row, text) {
   const start = row.path.length - row.name.length;
   const at = text ? row.path.toLowerCase().indexOf(text.toLowerCase(), Math.max(0, start - text.length + 1)) : -1;
   if (at < 0) return [row.name, '', ''];
@@ -85,7 +85,7 @@ export function marked(row, text) {
 }
 
 /** Numbers in names are compared as people do: 9 before 10. @param {string} name */
-export const padded = name => name.replace(/\d+/g, digits => digits.padStart(12, '0'));
+export const naturalSortKey = name => name.replace(/\d+/g, digits => digits.padStart(12, '0'));
 
 /**
  * @template {{row: Row}} T
@@ -93,7 +93,7 @@ export const padded = name => name.replace(/\d+/g, digits => digits.padStart(12,
  */
 function naturally(siblings) {
   if (siblings.length < 2 || !siblings.some(one => /\d/.test(one.row.name))) return siblings;
-  const order = new Map(siblings.map(one => [one, padded(one.row.name)]));
+  const order = new Map(siblings.map(one => [one, naturalSortKey(one.row.name)]));
   /** @param {T} one */
   const place = one => order.get(one) ?? '';
   return siblings.sort((a, b) => (place(a) < place(b) ? -1 : place(a) > place(b) ? 1 : 0));
@@ -104,7 +104,7 @@ function naturally(siblings) {
  * @param {string[]} names
  * @param {(path: string) => boolean} isOpen
  */
-export function rows(names, isOpen) {
+export function treeRows(names, isOpen) {
   /** @type {Row[]} */
   const all = [];
   /** @param {number} from @param {number} to @param {number} start @param {number} depth @param {Row|null} parent */
@@ -133,4 +133,4 @@ export function rows(names, isOpen) {
 }
 
 /** The folders that a key is in. @param {string} key */
-export const folders = key => key.split('/').slice(0, -1).map((_, i, all) => all.slice(0, i + 1).join('/'));
+export const parentFolders = key => key.split('/').slice(0, -1).map((_, i, all) => all.slice(0, i + 1).join('/'));

@@ -7,7 +7,7 @@ const EDITS_MAX = 1000;
 /** @typedef {{from: number, to: number, of: Change[][]}} Place */
 
 /** Lines with their ends, so that joined they are the text again. @param {string} text @return {string[]} */
-export const lines = text => text.match(/[^\n]*\n|[^\n]+$/g) ?? [];
+export const splitLines = text => text.match(/[^\n]*\n|[^\n]+$/g) ?? [];
 
 /**
  * Pairs of equal lines [in a, in b], in order: the shortest edit script of Myers, "An O(ND) difference algorithm".
@@ -25,7 +25,7 @@ function pairs(a, b) {
       let x = from(reach, zero, d, k).x;
       while (x < a.length && x - k < b.length && a[x] === b[x - k]) x++;
       reach[zero + k] = x;
-      if (x >= a.length && x - k >= b.length) return wayBack(steps, zero, a.length, b.length);
+      if (x >= a.length && x - k >= b.length) return backtrack(steps, zero, a.length, b.length);
     }
   }
   return [];
@@ -44,7 +44,7 @@ function from(reach, zero, d, k) {
 }
 
 /** @param {Int32Array[]} steps @param {number} zero @param {number} endA @param {number} endB */
-function wayBack(steps, zero, endA, endB) {
+function backtrack(steps, zero, endA, endB) {
   /** @type {number[][]} */
   const equal = [];
   let [x, y] = [endA, endB];
@@ -65,7 +65,7 @@ function wayBack(steps, zero, endA, endB) {
  * @param {string[]} a
  * @param {string[]} b
  */
-export function changes(a, b) {
+export function diffLines(a, b) {
   let head = 0;
   while (head < a.length && head < b.length && a[head] === b[head]) head++;
   let tail = 0;
@@ -122,7 +122,7 @@ const MARKS = { theirs: '<<<<<<<', between: '=======', mine: '>>>>>>>' };
 const ended = part => part.map(line => (line.endsWith('\n') ? line : `${line}\n`));
 
 /** Whether a text has marks of an unfinished merge, ours or those of Git. @param {string} text */
-export const isMarked = text => /^(?:[<>]{7} |[<>=]{7}\r?$)/m.test(text);
+export const hasConflictMarkers = text => /^(?:[<>]{7} |[<>=]{7}\r?$)/m.test(text);
 
 /**
  * The changes of both. Where they differ on the same lines both versions are kept between marks, with these names.
@@ -132,8 +132,8 @@ export const isMarked = text => /^(?:[<>]{7} |[<>=]{7}\r?$)/m.test(text);
  * @return {{text: string, conflicts: number}}
  */
 export function merge(base, theirs, mine, names = { theirs: 'theirs', mine: 'mine' }) {
-  const old = lines(base);
-  const sides = [theirs, mine].map(text => changes(old, lines(text)));
+  const old = splitLines(base);
+  const sides = [theirs, mine].map(text => diffLines(old, splitLines(text)));
   /** @type {string[]} */
   const result = [];
   let conflicts = 0;

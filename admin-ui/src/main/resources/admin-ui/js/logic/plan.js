@@ -10,15 +10,15 @@ export const stepOf = (key, before, after) =>
   ({ key, kind: !after ? 'gone' : !before ? 'new' : sameContent(before, after) ? 'same' : 'changed', before, after });
 
 /** Files that systems leave in folders and archives. @param {string} path */
-const isLitter = path => /(^|\/)(\.DS_Store|Thumbs\.db|__MACOSX(\/|$)|\.git(\/|$))/.test(path);
+const isSystemFile = path => /(^|\/)(\.DS_Store|Thumbs\.db|__MACOSX(\/|$)|\.git(\/|$))/.test(path);
 
 /**
  * The keys that files stand for; a folder that all of them are in is no part of the names if `bare`.
  * @param {string[]} paths @param {boolean} bare
  * @return {[path: string, key: string][]}
  */
-export function keysOf(paths, bare) {
-  const files = paths.filter(path => !path.endsWith('/') && !isLitter(path)).map(path => path.replaceAll('\\', '/'));
+export function pathsToKeys(paths, bare) {
+  const files = paths.filter(path => !path.endsWith('/') && !isSystemFile(path)).map(path => path.replaceAll('\\', '/'));
   const top = `${(files[0] ?? '').split('/')[0]}/`;
   const common = bare && files.every(path => path.startsWith(top)) ? top.length : 0;
   return files.map(path => /** @type {[string, string]} */ ([path, path.slice(common)]));
@@ -28,7 +28,7 @@ export function keysOf(paths, bare) {
  * Who has exported these files: their clients would not look for the values where the names of the files lead.
  * @param {string[]} paths
  */
-export function exporterOf(paths) {
+export function detectExporter(paths) {
   if (paths.some(path => /(^|\/)(\.metadata\.yml|\.meta\.yml|DEFAULT_GROUP\/[^/]+)$/.test(path))) return 'Nacos';
   return paths.some(path => /(^|[\\/])([^\\/+]+)[\\/][^\\/+]+[\\/]\2\+[^\\/+]+\+[^\\/]+$/.test(path)) ? 'Apollo' : null;
 }
@@ -53,7 +53,7 @@ const BYTES_OF_KEY = 1000;
  * @param {Step[]} steps
  * @return {Step[][]}
  */
-export function releasesOf(steps) {
+export function splitIntoReleases(steps) {
   /** @type {Step[][]} */
   const all = [];
   let bytes = 0;

@@ -1,5 +1,5 @@
 // What a JSON Schema allows at a place in a document.
-import { ITEM } from './place.js';
+import { ITEM } from './cursor-context.js';
 
 /** @typedef {Record<string, any>} Schema */
 /** @typedef {{name: string, type: string, about: string, required: boolean}} Member */
@@ -48,7 +48,7 @@ function below(schema, step) {
   return named.length ? named : [schema.additionalProperties];
 }
 
-/** All that a schema says of what a path leads to. @param {Schema} root @param {import('./place.js').Path} path */
+/** All that a schema says of what a path leads to. @param {Schema} root @param {import('./cursor-context.js').Path} path */
 const schemasAt = (root, path) => path.reduce((schemas, step) => together(root, schemas.flatMap(schema => below(schema, step))), together(root, [root]));
 
 /** @param {Schema[]} schemas */
@@ -56,7 +56,7 @@ const aboutOf = schemas => schemas.map(schema => schema.description ?? schema.ti
 /** @param {Schema[]} schemas */
 const typeOf = schemas => schemas.flatMap(schema => schema.type ?? []).join(' | ') || (schemas.some(schema => schema.enum) ? 'enum' : '');
 
-/** The names that an object may have there, those first that it needs. @param {Schema} root @param {import('./place.js').Path} path @return {Member[]} */
+/** The names that an object may have there, those first that it needs. @param {Schema} root @param {import('./cursor-context.js').Path} path @return {Member[]} */
 export function membersAt(root, path) {
   const schemas = schemasAt(root, path);
   const required = new Set(schemas.flatMap(schema => schema.required ?? []));
@@ -67,7 +67,7 @@ export function membersAt(root, path) {
   }).sort((a, b) => Number(b.required) - Number(a.required));
 }
 
-/** The values that are named for a place. @param {Schema} root @param {import('./place.js').Path} path @return {Value[]} */
+/** The values that are named for a place. @param {Schema} root @param {import('./cursor-context.js').Path} path @return {Value[]} */
 export function valuesAt(root, path) {
   /** @type {Map<string, Value>} */
   const all = new Map();

@@ -1,31 +1,31 @@
 // Namespaces and keys on the left, one of them at work on the right.
 import { html, useEffect, useMemo, useState } from '../../vendor/ui.js';
 import { t } from '../i18n.js';
-import { asking } from '../logic/address.js';
-import { matching } from '../logic/keys.js';
-import { link, route, tell, useTitle } from '../state.js';
-import { KeyWork } from '../config/key.js';
-import { KeyTree } from '../config/keytree.js';
-import { askNamespaces, colorOf, lastNamespace, rememberNamespace, useBeside, useNamespaces } from '../config/names.js';
-import { NamespaceWork } from '../config/namespace.js';
-import { NewKey, NewNamespace } from '../config/newdialogs.js';
-import { loadWhenIdle } from '../parts/codemirror.js';
-import { Icon } from '../parts/icon.js';
-import { useKeys } from '../parts/live.js';
-import { useMay } from '../parts/may.js';
-import { Skeleton } from '../parts/skeleton.js';
+import { withQuery } from '../logic/routes.js';
+import { filterKeys } from '../logic/keys.js';
+import { link, route, setQuery, useTitle } from '../state.js';
+import { KeyView } from '../config/key-view.js';
+import { KeyTree } from '../config/key-tree.js';
+import { loadNamespaces, colorOf, lastNamespace, rememberNamespace, useNamespaceState, useNamespaces } from '../config/namespaces.js';
+import { NamespaceView } from '../config/namespace-view.js';
+import { NewKeyDialog, NewNamespaceDialog } from '../config/create-dialogs.js';
+import { loadWhenIdle } from '../editor/preload.js';
+import { Icon } from '../components/icon.js';
+import { useKeys } from '../hooks/live-values.js';
+import { usePermission } from '../hooks/permission.js';
+import { Skeleton } from '../components/skeleton.js';
 
 /** What the reader has on the left stays as it is while he goes from key to key. */
 const go = (...parts) => {
   const { query } = route.value;
-  location.hash = asking(link('config', ...parts), { filter: query.get('filter') ?? '', open: query.get('open') ?? '' });
+  location.hash = withQuery(link('config', ...parts), { filter: query.get('filter') ?? '', open: query.get('open') ?? '' });
 };
 
-function Side({ ns, namespaces, names, refusal, selected, beside, onNewNamespace, onNewKey }) {
+function Sidebar({ ns, namespaces, names, refusal, selected, nsState, onNewNamespace, onNewKey }) {
   const filter = route.value.query.get('filter') ?? '';
-  const shown = useMemo(() => names && matching(names, filter), [names, filter]);
-  const mayName = useMay('administer', 'config:').some;
-  const mayWrite = useMay('write', `config:${ns}`).some;
+  const shown = useMemo(() => names && filterKeys(names, filter), [names, filter]);
+  const mayName = usePermission('administer', 'config:').some;
+  const mayWrite = usePermission('write', `config:${ns}`).some;
   return html`<aside class="side" aria-label=${t('config.keys')}>
     <div class="tools">
       <select id="namespace" aria-label=${t('config.namespace')} value=${ns} onChange=${e => { location.hash = link('config', e.target.value); }}>
@@ -34,17 +34,17 @@ function Side({ ns, namespaces, names, refusal, selected, beside, onNewNamespace
       ${mayName ? html`<button id="new-namespace" class="plain" onClick=${onNewNamespace} title=${t('namespace.new')}
         aria-label=${t('namespace.new')}><${Icon} name="plus" /></button>` : html`<span></span>`}
       <input id="filter" type="search" placeholder=${t('config.filter')} aria-label=${t('config.filter')} value=${filter}
-        onInput=${e => tell({ filter: e.target.value }, true)} />
+        onInput=${e => setQuery({ filter: e.target.value }, true)} />
       ${mayWrite && html`<button id="new-key" class="plain" onClick=${onNewKey} disabled=${!ns} title=${t('key.new')}
         aria-label=${t('key.new')}><${Icon} name="plus" /></button>`}
     </div>
-    ${shown ? html`<${KeyTree} key=${ns} names=${shown} filter=${filter} selected=${selected} beside=${beside} onSelect=${key => go(ns, key)} />`
+    ${shown ? html`<${KeyTree} key=${ns} names=${shown} filter=${filter} selected=${selected} nsState=${nsState} onSelect=${key => go(ns, key)} />`
       : refusal ? html`<p class="empty">${refusal.message}</p>` : ns && html`<div class="tree"><${Skeleton} /></div>`}
   </aside>`;
 }
 
-function First({ namespaces, onNewNamespace }) {
-  const may = useMay('administer', 'config:').some;
+function NoNamespaces({ namespaces, onNewNamespace }) {
+  const may = usePermission('administer', 'config:').some;
   if (!namespaces) return html`<${Skeleton} />`;
   return html`<div class="empty"><h1>${t('config.title')}</h1><p>${t(may ? 'config.first' : 'config.nothing')}</p>
     ${may && html`<button class="primary" onClick=${onNewNamespace}><${Icon} name="plus" />${t('namespace.new')}</button>`}</div>`;
@@ -58,7 +58,7 @@ export function ConfigPage() {
   const ns = asked || (namespaces?.some(one => one.name === last) ? last : namespaces?.[0]?.name) || '';
   const [names, refusal] = useKeys(ns);
   // a namespace comes with its first key; until then nothing can stand beside it
-  const beside = useBeside(namespaces?.some(one => one.name === ns) ? ns : '');
+  const nsState = useNamespaceState(namespaces?.some(one => one.name === ns) ? ns : '');
   useEffect(() => { if (asked) rememberNamespace(asked); }, [asked]);
   useEffect(() => { if (names) loadWhenIdle(); }, [names === null]);
   useTitle(key ?? '', ns, t('nav.config'));
@@ -67,20 +67,20 @@ export function ConfigPage() {
   useEffect(() => {
     if (wanted !== 'key') return;
     setDialog(wanted);
-    tell({ new: '' }, true);
+    setQuery({ new: '' }, true);
   }, [wanted]);
   const close = () => setDialog(null);
   const all = namespaces ?? [];
   const newKey = () => setDialog('key');
   return html`<div class="config">
-    <${Side} ns=${ns} namespaces=${ns && !all.some(one => one.name === ns) ? [...all, { name: ns }] : all} names=${names} refusal=${refusal}
-      selected=${key} beside=${beside} onNewNamespace=${() => setDialog('namespace')} onNewKey=${newKey} />
+    <${Sidebar} ns=${ns} namespaces=${ns && !all.some(one => one.name === ns) ? [...all, { name: ns }] : all} names=${names} refusal=${refusal}
+      selected=${key} nsState=${nsState} onNewNamespace=${() => setDialog('namespace')} onNewKey=${newKey} />
     <section class="work own" data-color=${colorOf(ns)} aria-label=${key ?? t('config.title')}>
-      ${key ? html`<${KeyWork} key=${`${ns}/${key}`} ns=${ns} name=${key} beside=${beside} />`
-        : ns ? html`<${NamespaceWork} key=${ns} ns=${ns} names=${names} beside=${beside} onNewKey=${newKey} />`
-          : html`<${First} namespaces=${namespaces} onNewNamespace=${() => setDialog('namespace')} />`}
+      ${key ? html`<${KeyView} key=${`${ns}/${key}`} ns=${ns} name=${key} nsState=${nsState} />`
+        : ns ? html`<${NamespaceView} key=${ns} ns=${ns} names=${names} nsState=${nsState} onNewKey=${newKey} />`
+          : html`<${NoNamespaces} namespaces=${namespaces} onNewNamespace=${() => setDialog('namespace')} />`}
     </section>
-    ${dialog === 'namespace' && html`<${NewNamespace} onClose=${close} onMade=${name => { askNamespaces(); go(name); }} />`}
-    ${dialog === 'key' && html`<${NewKey} names=${names} onClose=${close} onMade=${name => go(ns, name)} />`}
+    ${dialog === 'namespace' && html`<${NewNamespaceDialog} onClose=${close} onMade=${name => { loadNamespaces(); go(name); }} />`}
+    ${dialog === 'key' && html`<${NewKeyDialog} names=${names} onClose=${close} onMade=${name => go(ns, name)} />`}
   </div>`;
 }

@@ -2,17 +2,17 @@
 import { html, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
 import { me } from '../identity.js';
-import { number, t } from '../i18n.js';
-import { found } from '../logic/filter.js';
-import { applicationOf, hostOf, instanceOf } from '../logic/who.js';
-import { usePolled } from '../parts/asked.js';
-import { Confirm } from '../parts/confirm.js';
-import { Icon } from '../parts/icon.js';
-import { useMay } from '../parts/may.js';
-import { Waiting } from '../parts/waiting.js';
-import { link, route, tell, toast, useTitle } from '../state.js';
+import { formatNumber, t } from '../i18n.js';
+import { matches } from '../logic/filter.js';
+import { applicationOf, hostOf, instanceLabel } from '../logic/instance-names.js';
+import { usePolled } from '../hooks/requests.js';
+import { ConfirmDialog } from '../components/confirm-dialog.js';
+import { Icon } from '../components/icon.js';
+import { usePermission } from '../hooks/permission.js';
+import { PagePlaceholder } from '../components/page-placeholder.js';
+import { link, route, setQuery, toast, useTitle } from '../state.js';
 
-const AGAIN_S = 3;
+const POLL_S = 3;
 const FEW = 3;
 
 /** What each column has, of one session or of all of an application. */
@@ -20,7 +20,7 @@ const distinct = (sessions, list, nameOf) => [...new Map(sessions.flatMap(s => s
 /** Znodes that are no places in locks. */
 const nodesOf = s => s.ephemerals.filter(path => ![...(s.holds ?? []), ...(s.waits ?? [])].some(lock => path.startsWith(`${lock.path}/`)));
 
-const Few = ({ all, of }) => html`${all.slice(0, FEW).map(of)}${all.length > FEW && html` <span class="quiet">+${number(all.length - FEW)}</span>`}`;
+const Few = ({ all, of }) => html`${all.slice(0, FEW).map(of)}${all.length > FEW && html` <span class="quiet">+${formatNumber(all.length - FEW)}</span>`}`;
 const Locks = ({ locks }) => html`<${Few} all=${locks ?? []} of=${lock => html`<a class="mono" href=${link('locks', lock.path)}>${lock.name}</a> `} />`;
 
 const Reads = ({ prefixes }) => html`<td class="mono"><${Few} all=${prefixes ?? []} of=${prefix => html`${prefix} `} /></td>`;
@@ -30,7 +30,7 @@ function Application({ name, sessions, signIn, nodes, open, onFlip }) {
   const hosts = new Set(sessions.map(s => hostOf(s.address)).filter(Boolean));
   return html`<tr>
     <th scope="row"><button type="button" class="plain" aria-expanded=${String(open)} onClick=${onFlip}><${Icon} name=${open ? 'down' : 'right'} />${name}
-      <span class="quiet">${t('sessions.instances', { n: number(sessions.length) })}</span></button></th>
+      <span class="quiet">${t('sessions.instances', { n: formatNumber(sessions.length) })}</span></button></th>
     <td class="mono"><${Few} all=${[...hosts]} of=${host => html`${host} `} /></td>${signIn && html`<td></td>`}
     <td><${Locks} locks=${distinct(sessions, 'holds', lock => lock.path)} /></td><td><${Locks} locks=${distinct(sessions, 'waits', lock => lock.path)} /></td>
     <${Reads} prefixes=${distinct(sessions, 'reads', prefix => prefix)} />${nodes && html`<td></td>`}<td></td><td></td></tr>`;
@@ -44,7 +44,7 @@ function Row({ session: s, signIn, nodes, part, onEnd }) {
     <td><${Locks} locks=${s.holds} /></td><td><${Locks} locks=${s.waits} /></td>
     <${Reads} prefixes=${s.reads} />
     ${nodes && html`<td class="mono"><${Few} all=${nodesOf(s)} of=${path => html`<a href=${`${link('tree')}?path=${encodeURIComponent(path)}`}>${path}</a> `} /></td>`}
-    <td class="whole">${t('seconds', { n: number(s.timeoutMs / 1000) })}</td>
+    <td class="whole">${t('seconds', { n: formatNumber(s.timeoutMs / 1000) })}</td>
     <td class="row-actions">${onEnd && html`<button type="button" class="plain danger" aria-label=${`${t('sessions.end')} ${s.application || s.id}`}
       onClick=${() => onEnd(s)}>${t('sessions.end')}</button>`}</td>
   </tr>`;
@@ -52,16 +52,16 @@ function Row({ session: s, signIn, nodes, part, onEnd }) {
 
 export function SessionsPage() {
   useTitle(t('nav.sessions'));
-  const { answer, error, again } = usePolled(api.sessions, AGAIN_S);
+  const { answer, error, refresh } = usePolled(api.sessions, POLL_S);
   const [ending, setEnding] = useState(/** @type {any} */ (null));
   /** Applications whose instances are shown. */
   const [open, setOpen] = useState(/** @type {string[]} */ ([]));
-  const mayEnd = useMay('administer', 'server').allowed;
-  if (!answer) return html`<${Waiting} title=${t('nav.sessions')} error=${error} />`;
+  const mayEnd = usePermission('administer', 'server').allowed;
+  if (!answer) return html`<${PagePlaceholder} title=${t('nav.sessions')} error=${error} />`;
   const signIn = me.value?.signInRequired;
   const filter = route.value.query.get('filter') ?? '';
   const locksOf = s => [...(s.holds ?? []), ...(s.waits ?? [])].map(lock => lock.name);
-  const shown = answer.sessions.filter(s => found(filter, s.id, s.application, s.address ?? '', s.user ?? '', ...locksOf(s), ...(s.reads ?? []), ...s.ephemerals));
+  const shown = answer.sessions.filter(s => matches(filter, s.id, s.application, s.address ?? '', s.user ?? '', ...locksOf(s), ...(s.reads ?? []), ...s.ephemerals));
   const nodes = shown.some(s => nodesOf(s).length > 0);
   const columns = ['application', 'connected', ...(signIn ? ['user'] : []), 'holds', 'waits', 'reads', ...(nodes ? ['ephemerals'] : []), 'timeout'];
   const flip = name => setOpen(open.includes(name) ? open.filter(one => one !== name) : [...open, name]);
@@ -78,9 +78,9 @@ export function SessionsPage() {
     toast(t('sessions.ended'));
   };
   return html`<div class="page">
-    <div class="heading"><h1>${t('nav.sessions')} <span class="quiet">${number(answer.total)}</span></h1>
+    <div class="heading"><h1>${t('nav.sessions')} <span class="quiet">${formatNumber(answer.total)}</span></h1>
       <input type="search" size="32" placeholder=${t('sessions.filter')} aria-label=${t('sessions.filter')} value=${filter}
-        onInput=${e => tell({ filter: e.target.value }, true)} /></div>
+        onInput=${e => setQuery({ filter: e.target.value }, true)} /></div>
     ${error && html`<div class="banner bad" role="alert">${error.message}</div>`}
     <section class="panel scroll" tabindex="0" aria-label=${t('nav.sessions')}>
       ${answer.sessions.length === 0 && html`<p class="empty">${t('sessions.none')}</p>`}
@@ -89,9 +89,9 @@ export function SessionsPage() {
         <thead><tr>${columns.map(x => html`<th scope="col">${t(`sessions.${x}`)}</th>`)}<th scope="col"><span class="unseen">${t('locks.actions')}</span></th></tr></thead>
         <tbody>${rows()}</tbody>
       </table>`}
-      ${answer.sessions.length < answer.total && html`<p class="quiet">${t('locks.cut', { shown: number(answer.sessions.length), total: number(answer.total) })}</p>`}
+      ${answer.sessions.length < answer.total && html`<p class="quiet">${t('locks.cut', { shown: formatNumber(answer.sessions.length), total: formatNumber(answer.total) })}</p>`}
     </section>
-    ${ending && html`<${Confirm} danger title=${t('sessions.end.title', { name: instanceOf(undefined, ending) })} text=${t('sessions.end.text')} go=${t('sessions.end')}
-      act=${end} onClose=${() => setEnding(null)} onDone=${() => { setEnding(null); again(); }} />`}
+    ${ending && html`<${ConfirmDialog} danger title=${t('sessions.end.title', { name: instanceLabel(undefined, ending) })} text=${t('sessions.end.text')} go=${t('sessions.end')}
+      act=${end} onClose=${() => setEnding(null)} onDone=${() => { setEnding(null); refresh(); }} />`}
   </div>`;
 }

@@ -1,15 +1,15 @@
 // What can be done right from the search. Whatever others notice asks once more, where it is done.
 import * as api from '../api.js';
-import { lastNamespace } from '../config/names.js';
+import { lastNamespace } from '../config/namespaces.js';
 import { me } from '../identity.js';
-import { language, languages, speak, t } from '../i18n.js';
-import { targetOf } from '../logic/access.js';
-import { asking } from '../logic/address.js';
-import { found, hasWords } from '../logic/filter.js';
-import { leave } from '../parts/account.js';
-import { link, route, theme, wear } from '../state.js';
+import { language, languages, setLanguage, t } from '../i18n.js';
+import { keyTarget } from '../logic/access.js';
+import { withQuery } from '../logic/routes.js';
+import { matches, matchesAllWords } from '../logic/filter.js';
+import { confirmSignOut } from '../components/account.js';
+import { link, route, theme, setTheme } from '../state.js';
 
-/** @typedef {import('./places.js').Hit} Hit */
+/** @typedef {import('./sources.js').Hit} Hit */
 
 const EACH = 6;
 /** Namespaces whose drafts are looked at. */
@@ -30,7 +30,7 @@ async function may(verb, target) {
 /** Also found in this language, whichever the page speaks. */
 const ENGLISH = { key: 'new key', draft: 'publish draft', lock: 'release lock' };
 
-const where = (address, query) => () => { location.hash = asking(address, query); };
+const where = (address, query) => () => { location.hash = withQuery(address, query); };
 
 /** @param {[Hit, verb: string, target: string][]} hits @return {Promise<Hit[]>} */
 async function allowed(hits) {
@@ -51,7 +51,7 @@ const BY_NAME = {
     const drafts = await Promise.all(namespaces.slice(0, SEARCHED).map(async one => (await api.drafts(one.name)).drafts
       .filter(draft => !draft.outdated && (!one.review || draft.approvedBy)).map(draft => [one.name, draft.key])));
     return allowed(drafts.flat().map(([ns, key]) => /** @type {[Hit, string, string]} */ ([
-      { icon: 'publish', text: t('do.draft', { name: `${ns}/${key}` }), more: '', act: where(link('config', ns), { tab: 'drafts', draft: key }) }, 'write', targetOf(ns, key)])).filter(([hit]) => fits(hit.text)));
+      { icon: 'publish', text: t('do.draft', { name: `${ns}/${key}` }), more: '', act: where(link('config', ns), { tab: 'drafts', draft: key }) }, 'write', keyTarget(ns, key)])).filter(([hit]) => fits(hit.text)));
   },
   async lock(fits) {
     const { locks } = await api.locks('waiting', 1000, 1);
@@ -64,15 +64,15 @@ const isDark = () => theme.value === 'dark' || (theme.value === 'auto' && matchM
 
 /** Another language is offered to those who ask for it: its letters may take a font. @param {string} words @return {Hit[]} */
 const forThisPage = words => [
-  { icon: 'settings', text: t(isDark() ? 'do.light' : 'do.dark'), more: '', act: () => wear(isDark() ? 'light' : 'dark') },
-  ...languages.filter(([code]) => words && code !== language.value).map(([code, name]) => ({ icon: 'settings', text: name, more: t('language'), act: () => speak(code) })),
-  ...(me.value?.name ? [{ icon: 'users', text: t('account.leave'), more: me.value.name, act: leave }] : []),
+  { icon: 'settings', text: t(isDark() ? 'do.light' : 'do.dark'), more: '', act: () => setTheme(isDark() ? 'light' : 'dark') },
+  ...languages.filter(([code]) => words && code !== language.value).map(([code, name]) => ({ icon: 'settings', text: name, more: t('language'), act: () => setLanguage(code) })),
+  ...(me.value?.name ? [{ icon: 'users', text: t('account.leave'), more: me.value.name, act: confirmSignOut }] : []),
 ];
 
 /** What fits the words; without any, what is done most. @param {string} words @return {Promise<Hit[]>} */
-export async function actions(words) {
-  const asked = Object.keys(BY_NAME).filter(name => (words ? words.split(/\s+/).some(word => found(word, ENGLISH[name], t(`do.${name}`, { name: '' }))) : name === 'key'));
-  const named = await Promise.all(asked.map(name => BY_NAME[name](text => hasWords(words, ENGLISH[name], text), words)
+export async function findActions(words) {
+  const asked = Object.keys(BY_NAME).filter(name => (words ? words.split(/\s+/).some(word => matches(word, ENGLISH[name], t(`do.${name}`, { name: '' }))) : name === 'key'));
+  const named = await Promise.all(asked.map(name => BY_NAME[name](text => matchesAllWords(words, ENGLISH[name], text), words)
     .catch(() => []))); // who may not see them is offered none
-  return [...named.flat(), ...forThisPage(words).filter(hit => hasWords(words, hit.text, hit.more))];
+  return [...named.flat(), ...forThisPage(words).filter(hit => matchesAllWords(words, hit.text, hit.more))];
 }

@@ -1,15 +1,15 @@
 // One search for everything: by Ctrl-K, by a slash, or with the button at the top.
 import { html, signal, useEffect, useRef, useState } from '../../vendor/ui.js';
-import { number, t } from '../i18n.js';
-import { useNamespaces } from '../config/names.js';
-import { apparent } from '../logic/marks.js';
-import { Icon } from '../parts/icon.js';
-import { searchAll } from './places.js';
+import { formatNumber, t } from '../i18n.js';
+import { useNamespaces } from '../config/namespaces.js';
+import { escapeInvisible } from '../logic/invisible.js';
+import { Icon } from '../components/icon.js';
+import { searchAll } from './sources.js';
 
 const open = signal(false);
-const QUIET_MS = 120;
+const DEBOUNCE_MS = 120;
 
-export const FindButton = () => html`<button type="button" id="find" aria-label=${`${t('search.open')} Ctrl K`} title=${t('search.title')} onClick=${() => { open.value = true; }}>
+export const SearchButton = () => html`<button type="button" id="find" aria-label=${`${t('search.open')} Ctrl K`} title=${t('search.title')} onClick=${() => { open.value = true; }}>
   <${Icon} name="search" /><span>${t('search.open')} </span><kbd>Ctrl K</kbd></button>`;
 
 const isTyping = event => event.composedPath().some(element => element instanceof HTMLElement
@@ -32,10 +32,10 @@ export function Search() {
 
 /** What is found for the words, as it comes. */
 function useHits(words) {
-  const [state, setState] = useState(/** @type {{words: string, groups: import('./places.js').Group[], done: boolean}} */ ({ words: '', groups: [], done: true }));
+  const [state, setState] = useState(/** @type {{words: string, groups: import('./sources.js').Group[], done: boolean}} */ ({ words: '', groups: [], done: true }));
   useEffect(() => {
     const stop = new AbortController();
-    const timer = setTimeout(() => searchAll(words, stop.signal, (groups, done) => setState({ words, groups, done })), words ? QUIET_MS : 0);
+    const timer = setTimeout(() => searchAll(words, stop.signal, (groups, done) => setState({ words, groups, done })), words ? DEBOUNCE_MS : 0);
     return () => { clearTimeout(timer); stop.abort(); };
   }, [words]);
   // what was found stays until the next answer, unless the reader begins anew
@@ -77,10 +77,10 @@ function Palette({ onClose }) {
         ${group.hits.map(hit => {
           const n = i++;
           return html`<div role="option" id=${`hit-${n}`} key=${hit.href ?? hit.text} aria-selected=${String(n === chosen)} onClick=${() => go(hit)} onPointerMove=${() => setAt(n)}>
-            <${Icon} name=${hit.icon} /><span class="cut">${apparent(hit.text)}</span><span class="quiet cut">${hit.more && apparent(hit.more)}</span></div>`;
+            <${Icon} name=${hit.icon} /><span class="cut">${escapeInvisible(hit.text)}</span><span class="quiet cut">${hit.more && escapeInvisible(hit.more)}</span></div>`;
         })}</div>`)}
     </div>
     ${(!hits.length || !text.trim()) && html`<p class="empty" role="status">${!text.trim() ? t('search.hint') : done
-      ? t('search.none', { n: number(namespaces?.length ?? 0) }) : t('loading')}</p>`}
+      ? t('search.none', { n: formatNumber(namespaces?.length ?? 0) }) : t('loading')}</p>`}
   </dialog>`;
 }

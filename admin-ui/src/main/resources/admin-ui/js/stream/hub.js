@@ -107,7 +107,7 @@ class Feed {
   }
 }
 
-export class Hub {
+export class StreamHub {
   /** @type {Map<string, Feed>} */
   #feeds = new Map();
   /** @type {Set<Reader>} */

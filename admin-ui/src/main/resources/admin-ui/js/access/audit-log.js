@@ -1,0 +1,129 @@
+// Who did what. The address names the filter, so that other pages can lead here.
+import { html, useState } from '../../vendor/ui.js';
+import * as api from '../api.js';
+import { formatDate, formatDateTime, formatNumber, formatTime, t } from '../i18n.js';
+import { ACTIONS, parseAuditDetail, parseKeyTarget, recordTargets, parseTimeFilter } from '../logic/access.js';
+import { toCsv, toJsonLines, sortableTime } from '../logic/csv.js';
+import { matches } from '../logic/filter.js';
+import { usePolled } from '../hooks/requests.js';
+import { saveFile } from '../components/file-buttons.js';
+import { Popup } from '../components/popup.js';
+import { link, route, toast } from '../state.js';
+import { AccessTable } from './shared.js';
+
+const SECONDS = 15;
+const SHOWN = 500;
+/** So many records are kept: a filter looks at all of them, and less often. */
+const KEPT = 10_000;
+const FILTERED_SECONDS = 60;
+
+const TIMES = ['since', 'until'];
+const MINUTE_MS = 60_000;
+
+/** A moment as fields for a time have it, by the reader's clock. */
+const inField = ms => (ms ? sortableTime(ms).slice(0, 16).replace(' ', 'T') : '');
+
+/** In ms since 1970: the fields have minutes, and the last one counts to its end. */
+const fromField = (name, value) => String(Date.parse(value) + (name === 'until' ? MINUTE_MS - 1 : 0));
+
+const applyFilter = event => {
+  event.preventDefault();
+  const filter = [...new FormData(event.target)].map(([name, value]) => [name, String(value).trim()]).filter(([, value]) => value)
+    .map(([name, value]) => [name, TIMES.includes(name) ? fromField(name, value) : value]);
+  location.hash = `${link('access', 'audit')}?${new URLSearchParams(filter)}`;
+};
+
+function TargetLink({ target }) {
+  const key = parseKeyTarget(target);
+  return key ? html`<a class="mono" href=${link('config', ...key)}>${target}</a>` : html`<span class="mono">${target}</span>`;
+}
+
+const COLUMNS = ['when', 'who', 'address', 'door', 'action', 'target', 'result'];
+
+/** Browsers say a lot of themselves, and nothing that helps. */
+const way = r => (r.says && r.way !== 'UI' ? `${r.way} (${r.says.split(' ')[0]})` : r.way || r.door);
+
+const AuthMethod = ({ record: r }) => html`<span title=${r.says && t('audit.says', { says: r.says })}>${way(r)}</span>`;
+
+const FILES = {
+  csv: records => toCsv([[...COLUMNS, 'way'].map(name => t(`access.${name}`)), ...records.map(r => [sortableTime(r.timeMs), r.who, r.from, r.door, r.action, r.target, result(r), way(r)])]),
+  jsonl: toJsonLines,
+};
+
+const result = r => (r.detail ? `${r.result}: ${r.detail}` : r.result);
+
+const OUTCOMES = ['done', 'refused'];
+
+const valueOf = (field, value) => (field && ['none', 'true'].includes(value) ? t(`detail.${value}`) : field.endsWith('Ms') ? formatDateTime(Number(value)) : value);
+
+const changed = detail => parseAuditDetail(detail)
+  .map(({ field, values }) => [field && t(`detail.${field}`), values.map(value => valueOf(field, value)).join(' → ')].filter(Boolean).join(' ')).join(', ');
+
+/** What became of it, for people: of sign-ins that were refused there is one record a minute. */
+function Outcome({ record: r }) {
+  const [, n] = /^refused (\d+) times$/.exec(r.result) ?? [];
+  return html`<span title=${r.detail}>${n ? t('outcome.times', { n: formatNumber(Number(n)) }) : OUTCOMES.includes(r.result) ? t(`outcome.${r.result}`) : r.result}${r.detail && ` · ${changed(r.detail)}`}</span>`;
+}
+
+/** What was done, in the reader's language if that has a word for it. */
+const actionLabel = action => (ACTIONS.includes(action) ? t(`did.${action}`) : action);
+
+/** Saves all records that the filter lets through, and not only those that are shown. @param {{load: () => Promise<any[]>}} props */
+function Download({ load: all }) {
+  const [busy, setBusy] = useState(false);
+  const load = async kind => {
+    setBusy(true);
+    try {
+      const records = await all();
+      saveFile(`audit-${sortableTime(Date.now()).slice(0, 10)}.${kind}`, new Blob([FILES[kind](records)]));
+      toast(t('audit.saved', { n: formatNumber(records.length) }));
+    } catch (e) {
+      toast(e.message, 'bad');
+    }
+    setBusy(false);
+  };
+  return html`<${Popup} id="audit-download" icon="download" label=${t('file.save')} text=${t(busy ? 'loading' : 'file.save')}
+    items=${['csv', 'jsonl'].map(kind => ({ id: `audit-${kind}`, name: t(`audit.${kind}`), icon: 'download', disabled: busy, act: () => load(kind) }))} />`;
+}
+
+/** Who it was: of a token its name, which people know, as long as the server has it. */
+function useNames() {
+  const { answer } = usePolled(() => api.tokens({}), FILTERED_SECONDS);
+  const names = new Map(answer?.tokens.map(token => [`token ${token.id}`, token.name]));
+  return r => names.get(r.who) ?? r.who;
+}
+
+export function AuditLog() {
+  const who = route.value.query.get('who') ?? '';
+  const target = route.value.query.get('target') ?? '';
+  const action = route.value.query.get('action') ?? '';
+  const { since, until } = parseTimeFilter(route.value.query);
+  const filtered = Boolean(who || target || action || since || until);
+  const nameOf = useNames();
+  const filter = ({ records }) => records.filter(r => matches(who, r.who, nameOf(r)) && recordTargets(r).some(one => matches(target, one)));
+  const ask = limit => api.audit({ limit, action, since, until });
+  const { answer, error } = usePolled(() => ask(filtered ? KEPT : SHOWN), filtered ? FILTERED_SECONDS : SECONDS, [filtered, action, since, until]);
+  const records = answer && filter(answer).slice(0, SHOWN);
+  /** The date stands where a day begins. */
+  const when = (r, i) => html`<time title=${formatDateTime(r.timeMs)}>${i > 0 && formatDate(records[i - 1].timeMs) === formatDate(r.timeMs) ? '' : html`<div>${formatDate(r.timeMs)}</div>`}${formatTime(r.timeMs)}</time>`;
+  const row = (r, i) => ({ key: r.number ?? r.zxid + r.target, cells: [
+    when(r, i), html`<span title=${r.who}>${nameOf(r)}</span>`, r.from || '–', html`<${AuthMethod} record=${r} />`, actionLabel(r.action), html`<${TargetLink} target=${r.target} />`, html`<${Outcome} record=${r} />`,
+  ] });
+  return html`
+    <h2>${t('access.audit')}</h2>
+    <form class="question" key=${[who, action, target, since, until].join(' ')} onSubmit=${applyFilter}>
+      <label class="field"><span>${t('access.who')}</span><input name="who" type="search" defaultValue=${who} /></label>
+      <label class="field"><span>${t('access.action')}</span><select name="action">
+        <option value="">${t('audit.any')}</option>
+        ${ACTIONS.map(one => html`<option value=${one} selected=${one === action}>${actionLabel(one)}</option>`)}</select></label>
+      <label class="field"><span>${t('access.target')}</span>
+        <input name="target" type="search" defaultValue=${target} placeholder="config:orders/pool.max" /></label>
+      ${TIMES.map(name => html`<label class="field"><span>${t(`audit.${name}`)}</span>
+        <input name=${name} type="datetime-local" defaultValue=${inField({ since, until }[name])} /></label>`)}
+      <button type="submit">${t('audit.filter')}</button>
+      <${Download} load=${async () => filter(await ask(KEPT))} />
+    </form>
+    ${error && html`<div class="banner bad" role="alert">${error.message}</div>`}
+    ${answer && html`<${AccessTable} title=${t('access.audit')} columns=${COLUMNS} rows=${records.map(row)} empty=${t('audit.none')} />`}
+    ${records?.length === SHOWN && html`<p class="quiet">${t('audit.cut', { n: formatNumber(SHOWN) })}</p>`}`;
+}

@@ -1,0 +1,26 @@
+// Other clusters, which this server asks for the page. The reader has his own rights there.
+import { clusterPath } from './urls.js';
+import { call, json, send, Problem, remoteTokens } from './transport.js';
+
+export const remoteClusters = () => call('GET', '/clusters');
+export const remoteIdentity = cluster => send('GET', `${clusterPath(cluster)}/me`);
+export const remoteNamespaces = cluster => send('GET', `${clusterPath(cluster)}/namespaces`);
+
+/** @param {string} cluster @param {string} user empty for a token in place of the password @param {string} password */
+export async function signInToCluster(cluster, user, password) {
+  const at = clusterPath(cluster);
+  remoteTokens.delete(at);
+  if (user) {
+    await send('POST', `${at}/sign-in`, json({ user, password }));
+    return;
+  }
+  remoteTokens.set(at, password.replace(/[^ -~]/g, '?'));
+  if ((await remoteIdentity(cluster)).signedIn) return;
+  remoteTokens.delete(at);
+  throw new Problem(401, {});
+}
+
+export async function signOutOfCluster(cluster) {
+  remoteTokens.delete(clusterPath(cluster));
+  await send('POST', `${clusterPath(cluster)}/sign-out`, json({}));
+}

@@ -1,0 +1,39 @@
+// Asking for the administrator's key, when a server wants it for what the reader is about to do.
+import { html, signal } from '../../vendor/ui.js';
+import { authPrompts } from '../api.js';
+import { t } from '../i18n.js';
+import { Dialog } from './dialog.js';
+
+/** @typedef {{id: number, wrong: boolean, file?: string, answer: (key: string) => void, refuse: (e: Error) => void}} Question */
+const question = signal(/** @type {Question|null} */ (null));
+let questions = 0;
+
+authPrompts.forKey = (wrong, file) => new Promise((answer, refuse) => {
+  question.value = { id: ++questions, wrong, file, answer, refuse };
+});
+
+/** The question, as long as there is one; it may stand above the dialog of the operation that waits for it. */
+export function AdminKeyPrompt() {
+  const asked = question.value;
+  return asked && html`<${AdminKeyDialog} key=${asked.id} asked=${asked} />`;
+}
+
+/** The form closes the dialog itself, so that the focus goes back to where it was. */
+function AdminKeyDialog({ asked }) {
+  const close = () => {
+    asked.refuse(new Error(t('admin.none'))); // without effect after an answer
+    if (question.value === asked) question.value = null;
+  };
+  return html`<${Dialog} small title=${t('admin.title')} onClose=${close}>
+    <form method="dialog" onSubmit=${event => asked.answer(event.target.elements.key.value)}>
+      <p>${t('admin.text')}${asked.file && html` ${t('admin.file')} <code>${asked.file}</code>`}</p>
+      ${asked.wrong && html`<div class="banner bad" role="alert">${t('admin.wrong')}</div>`}
+      <label class="field"><span>${t('admin.key')}</span>
+        <input name="key" type="password" required autocomplete="off" /></label>
+      <div class="actions">
+        <button type="button" onClick=${close}>${t('cancel')}</button>
+        <button class="primary" type="submit">${t('admin.go')}</button>
+      </div>
+    </form>
+  </${Dialog}>`;
+}

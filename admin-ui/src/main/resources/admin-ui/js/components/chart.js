@@ -1,0 +1,59 @@
+// Figures over time, drawn by uPlot, which is loaded when it is first needed.
+import { html, useEffect, useRef, useState } from '../../vendor/ui.js';
+import { formatRecent, formatMinute, formatNumber } from '../i18n.js';
+
+const HEIGHT_PX = 110;
+/** A hand that trembles chooses nothing. */
+const DRAG_MIN_PX = 5;
+const size = host => ({ width: host.clientWidth, height: HEIGHT_PX });
+
+/** @param latest always has what is shown now, and who is told of what the reader does */
+function draw(uPlot, host, latest) {
+  const style = getComputedStyle(host);
+  const quiet = { stroke: style.getPropertyValue('color'), grid: { width: 0.3 }, ticks: { width: 0.3 }, font: `11px ${style.getPropertyValue('font-family')}` };
+  const select = u => {
+    const { left, width } = u.select;
+    if (width < DRAG_MIN_PX) return;
+    u.setSelect({ left: 0, width: 0, top: 0, height: 0 }, false);
+    latest.current.onSpan?.(u.posToVal(left, 'x') * 1000, u.posToVal(left + width, 'x') * 1000);
+  };
+  return new uPlot({
+    ...size(host), legend: { show: false },
+    // charts with the same times show where the mouse is in all of them
+    cursor: { y: false, drag: { x: true, y: false, setScale: false }, sync: { key: 'time' }, bind: { dblclick: () => () => latest.current.onWhole?.() } },
+    hooks: { setSelect: [select], setCursor: [u => latest.current.onAt(u.cursor.idx ?? null)] },
+    scales: { x: { range: () => [latest.current.span.from / 1000, latest.current.span.to / 1000] }, y: { range: (_, low, high) => [0, Math.max(1, high * 1.1)] } },
+    axes: [{ ...quiet, size: 24, values: (_, ticks) => ticks.map(tick => (tick % 60 ? '' : formatMinute(tick * 1000))) }, { ...quiet, size: 44, values: (_, ticks) => ticks.map(tick => formatNumber(tick)) }],
+    series: [{}, { stroke: style.getPropertyValue('accent-color'), width: 1.5, fill: 'rgb(42 157 127 / .12)', points: { show: false } }],
+  }, latest.current.data, host);
+}
+
+/**
+ * @param times in s since 1970 @param values as many; null where nothing is known @param span what is shown of them
+ * @param onSpan told what the reader chose by dragging, in ms @param onWhole told that he wants all again
+ */
+export function Chart({ title, times, values, span, onSpan, onWhole }) {
+  const host = useRef(/** @type {any} */ (null));
+  const chart = useRef(/** @type {any} */ (null));
+  /** Where the mouse is. */
+  const [at, setAt] = useState(/** @type {number|null} */ (null));
+  const latest = useRef(/** @type {any} */ (null));
+  latest.current = { data: [times, values], span, onSpan, onWhole, onAt: setAt };
+  useEffect(() => {
+    const fit = new ResizeObserver(() => host.current && chart.current?.setSize(size(host.current)));
+    import('../../vendor/chart.js').then(({ uPlot }) => {
+      if (!host.current) return; // the reader has left the page
+      chart.current = draw(uPlot, host.current, latest);
+      fit.observe(host.current);
+    });
+    return () => { fit.disconnect(); chart.current?.destroy(); };
+  }, []);
+  useEffect(() => chart.current?.setData(latest.current.data), [times.at(-1), values, span.from, span.to]);
+  const isShown = (/** @type {number} */ i) => times[i] * 1000 >= span.from && times[i] * 1000 <= span.to;
+  // where nothing is known, the chart takes the mouse for one at the nearest figure
+  const pointed = at !== null && isShown(at) && values[at] !== undefined && values[at] !== null ? at : null;
+  const told = pointed === null ? values.findLast((value, i) => value !== null && isShown(i)) : values[pointed];
+  return html`<section class="panel"><div class="heading"><h2>${title}</h2>
+      ${told !== undefined && html`<span>${pointed !== null && html`<span class="quiet">${formatRecent(times[pointed] * 1000)} </span>`}<strong class="num">${formatNumber(Math.round(told))}</strong></span>`}</div>
+    <div class="chart quiet" ref=${host} role="img" aria-label=${title}></div></section>`;
+}

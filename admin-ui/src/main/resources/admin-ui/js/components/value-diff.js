@@ -1,0 +1,36 @@
+// Two versions of a value side by side; of bytes that are no text, how many there are.
+import { html, useEffect, useRef, useState } from '../../vendor/ui.js';
+import { formatNumber, t } from '../i18n.js';
+import { toBytes } from '../logic/content.js';
+import { isText } from '../logic/draft.js';
+import { languageOf } from '../editor/preload.js';
+import { Download } from './file-buttons.js';
+import { Icon } from './icon.js';
+
+export const sizeOf = content => formatNumber(toBytes(content).length);
+
+export function BinaryValue({ name, content }) {
+  return html`<p class="bytes">${isText(content) ? t('value.text') : t('value.bytes')}
+    <span class="quiet">${t('key.size', { n: sizeOf(content) })}</span>
+    <${Download} name=${name} content=${content} /></p>`;
+}
+
+/** @param before,after contents; @param labels what each is */
+export function ValueDiff({ name, before, after, labels }) {
+  const view = useRef(/** @type {any} */ (null));
+  const [below, setBelow] = useState(0);
+  const [differences, setDifferences] = useState(0);
+  const texts = isText(before) && isText(after);
+  useEffect(() => {
+    if (texts) view.current.texts = { before: before.value, after: after.value, language: languageOf(name, after.value) };
+  }, [before.value, after.value, texts]);
+  return html`<div class="compare">
+    <div class="sides quiet"><span>${labels[0]}</span><span class="row">${labels[1]}<span class="spacer"></span>
+      ${texts && differences > 1 && html`<button type="button" class="plain" aria-label=${t('diff.previous')} title=${t('diff.previous')} onClick=${() => view.current.showPrevious()}><${Icon} name="up" /></button>
+        <button type="button" class="plain" aria-label=${t('diff.next')} title=${t('diff.next')} onClick=${() => view.current.showNext()}><${Icon} name="down" /></button>`}</span></div>
+    ${texts ? html`<diff-view ref=${view} label-before=${labels[0]} label-after=${labels[1]}
+        onbelow=${e => { setBelow(e.detail.below); setDifferences(e.detail.all); }}></diff-view>
+        <button type="button" class="plain below" hidden=${!below} onClick=${() => view.current.showNext()}>${t('diff.below', { n: below })}</button>`
+      : html`<div class="sides"><${BinaryValue} name=${name} content=${before} /><${BinaryValue} name=${name} content=${after} /></div>`}
+  </div>`;
+}

@@ -1,0 +1,82 @@
+// The last look before a namespace gets values that are somewhere else already: in another namespace, or in its own past.
+import { html, useRef, useState } from '../../vendor/ui.js';
+import * as api from '../api.js';
+import { formatNumber, t } from '../i18n.js';
+import { ABSENT } from '../logic/draft.js';
+import { stepOf } from '../logic/plan.js';
+import { useSubmit } from '../hooks/requests.js';
+import { Dialog } from '../components/dialog.js';
+import { currentValue } from '../hooks/live-values.js';
+import { author, toast } from '../state.js';
+import { ConflictMarkerWarning } from './conflict-marker-warning.js';
+import { colorOf, namespaceOf } from './namespaces.js';
+import { PlanTable, usePublishSteps } from './plan-table.js';
+import { AuthorCommentFields } from './author-comment-fields.js';
+
+/** @typedef {import('../logic/plan.js').Step} Step */
+
+/** Makes a draft of each. After a failure it goes on with the others. */
+function useSaveDrafts() {
+  const saved = useRef(/** @type {WeakSet<Step>} */ (new WeakSet()));
+  return async (/** @type {string} */ ns, /** @type {{author: string, comment: string}} */ signed, /** @type {Step[]} */ steps) => {
+    for (const step of steps.filter(one => !saved.current.has(one))) {
+      await api.saveDraft(ns, step.key, step.after, { base: step.before?.version ?? 0, over: 0, ...signed }); // no draft of others is replaced
+      saved.current.add(step);
+    }
+  };
+}
+
+/**
+ * What becomes of each key replaces the version that is shown. Where others were faster nothing is changed, and theirs is shown.
+ * @param {{to: string, title: string, steps: Step[], why: string, send?: Parameters<typeof usePublishSteps>[0], onClose: () => void, onDone: () => void}} props
+ *   `why`: what the reader may say of it; `send`: how it is published
+ */
+export function ChangesDialog({ to, title, steps: wanted, why, send, onClose, onDone }) {
+  const [steps, setSteps] = useState(wanted);
+  /** Who was faster, with one of his keys. */
+  const [late, setLate] = useState({ key: '', authors: '' });
+  const [comment, setComment] = useState(why);
+  const review = Boolean(namespaceOf(to)?.review);
+  const publish = usePublishSteps(send);
+  const propose = useSaveDrafts();
+  /** Whether the button beside the one for Enter was pressed. */
+  const asDraft = useRef(false);
+
+  const lookAgain = async keys => {
+    const found = new Map(await Promise.all(keys.map(async ({ key }) => /** @type {const} */ ([key, await currentValue(to, key)]))));
+    setSteps(steps.map(step => {
+      const now = found.get(step.key);
+      return now ? stepOf(step.key, now.version ? now : null, step.after) : step;
+    }).filter(step => step.kind !== 'same' && (step.before || step.after)));
+    setLate({ key: keys[0].key, authors: [...new Set([...found.values()].map(now => now.author || '–'))].join(', ') });
+  };
+  const { submit, busy, error } = useSubmit(async () => {
+    const proposes = review || asDraft.current;
+    try {
+      await (proposes ? propose : publish)(to, { author: author.value, comment }, steps);
+    } catch (e) {
+      if (e.body?.keys) await lookAgain(e.body.keys);
+      else setLate({ ...late, authors: '' });
+      throw e;
+    }
+    toast(t(proposes ? review ? 'carry.proposed' : 'carry.drafted' : 'carry.done', { n: formatNumber(steps.length), to }));
+  }, onDone);
+  const saveDrafts = event => {
+    asDraft.current = true;
+    event.target.form.requestSubmit();
+    asDraft.current = false;
+  };
+  const count = kind => formatNumber(steps.filter(step => step.kind === kind).length);
+  return html`<${Dialog} title=${title} onClose=${onClose}><form onSubmit=${submit}>
+    <p><strong class="ns" data-color=${colorOf(to)}>${t('carry.text', { to, changed: count('changed'), fresh: count('new'), gone: count('gone') })}</strong></p>
+    <${PlanTable} key=${late.key} steps=${steps} label=${title} open=${late.key || (steps.length === 1 ? steps[0].key : '')} />
+    <${ConflictMarkerWarning} contents=${steps.map(step => step.after ?? ABSENT)} />
+    ${review && html`<p class="banner plain">${t('publish.review')}</p>`}
+    ${error && (late.authors ? html`<div class="banner warn" role="alert">${t('carry.late', { authors: late.authors })}</div>`
+      : html`<div class="banner bad" role="alert">${error.message}</div>`)}
+    <${AuthorCommentFields} comment=${comment} onComment=${setComment} />
+    <div class="actions"><button type="button" onClick=${onClose}>${t('cancel')}</button>
+      ${!review && html`<button type="button" name="draft" disabled=${busy} onClick=${saveDrafts}>${t('publish.draft')}</button>`}
+      <button id="carry-now" class="primary" type="submit" disabled=${busy || !steps.length}>${t(review ? 'publish.propose' : 'publish.now', { ns: to })}</button></div>
+  </form></${Dialog}>`;
+}

@@ -1,0 +1,145 @@
+// Namespaces side by side, as test, staging and production: what differs, and a way to take it over.
+import { html, useEffect, useMemo, useState } from '../../vendor/ui.js';
+import * as api from '../api.js';
+import { formatNumber, t } from '../i18n.js';
+import { ABSENT } from '../logic/draft.js';
+import { environmentsOf } from '../logic/environments.js';
+import { matches } from '../logic/filter.js';
+import { escapeInvisible } from '../logic/invisible.js';
+import { stepOf } from '../logic/plan.js';
+import { sameEntry, excerpts, compareEntries } from '../logic/comparison.js';
+import { usePolled } from '../hooks/requests.js';
+import { ValueDiff } from '../components/value-diff.js';
+import { Icon } from '../components/icon.js';
+import { lazy, NoPlaceholder } from '../components/lazy.js';
+import { usePermission } from '../hooks/permission.js';
+import { Skeleton } from '../components/skeleton.js';
+import { route, setQuery } from '../state.js';
+import { ValueCell } from './value-cell.js';
+import { RemoteClusters } from './remote-clusters.js';
+import { remoteClusters, colorOf, NamespaceLink, namespaces, namespaceUrl } from './namespaces.js';
+
+const ChangesDialog = lazy(() => import('./changes-dialog.js').then(m => m.ChangesDialog), NoPlaceholder);
+
+/** @typedef {import('../logic/comparison.js').Row} Row */
+/** Values on their way from one side to another. @typedef {{from: number, to: number, rows: Row[]}} Way */
+
+const PAGE = 100;
+const POLL_S = 5;
+
+/** Namespaces come with their first key. */
+const orNothing = nothing => e => { if (e.status === 404) return nothing; throw e; };
+
+/** The keys of all, read anew after each release; and why they can't be read. @param {string[]} names @return {{rows: Row[]|null, error: Error|null, refresh: () => void}} */
+function useComparison(names) {
+  const newest = async name => (await api.releases(name, 1).catch(orNothing({ releases: [] }))).releases[0]?.number ?? 0;
+  const of = names.join('/');
+  const { answer, error, refresh } = usePolled(names.length ? async () => (await Promise.all(names.map(newest))).join() : null, POLL_S, [of]);
+  const [state, setState] = useState(/** @type {{of: string, rows: Row[]|null, error: Error|null}} */ ({ of: '', rows: null, error: null }));
+  useEffect(() => {
+    if (answer === null) return undefined;
+    let gone = false;
+    Promise.all(names.map(name => api.values(name).catch(orNothing([])))).then(
+      sides => gone || setState({ of, rows: compareEntries(...sides), error: null }),
+      trouble => gone || setState({ of, rows: null, error: trouble }));
+    return () => { gone = true; };
+  }, [of, answer]);
+  return state.of === of ? { ...state, refresh } : { rows: null, error, refresh };
+}
+
+/** What can be shown alone; the first stands for all that differs, `not-1` for what the second side lacks. @return {Record<string, (row: Row) => boolean>} */
+const kindsOf = names => ({
+  '': row => row.differs,
+  changed: row => row.differs && row.entries.every(Boolean),
+  ...Object.fromEntries(names.map((_, i) => [`not-${i}`, row => !row.entries[i]])),
+  same: row => !row.differs,
+});
+
+const named = (kind, names) => (kind.startsWith('not-') ? t('sides.lacks', { ns: names[Number(kind.slice(4))] }) : t(`sides.${kind || 'all'}`));
+
+/** @param {{names: string[], row: Row, ways: Way[], chosen: boolean, open: boolean, onChoose: any, onOpen: () => void, onCarry: (way: Way) => void}} props */
+function Line({ names, row, ways, chosen, open, onChoose, onOpen, onCarry }) {
+  const shown = useMemo(() => excerpts(row), [row]);
+  const { entries } = row;
+  const next = i => ways.find(way => way.from === i && way.to === i + 1 && entries[i] && !sameEntry(entries[i], entries[i + 1]));
+  /** Neighbours that differ. */
+  const pairs = names.slice(1).map((_, i) => i).filter(i => !sameEntry(entries[i], entries[i + 1]));
+  return html`<tr>
+      <td>${row.differs && onChoose && html`<input type="checkbox" aria-label=${row.key} checked=${chosen} onChange=${onChoose} />`}</td>
+      <th scope="row"><a class="mono" href=${namespaceUrl(names[entries.findIndex(Boolean)], row.key)}>${escapeInvisible(row.key)}</a></th>
+      ${names.map((name, i) => {
+        const label = next(i) && t('sides.one', { key: row.key, to: names[i + 1] });
+        return html`<${ValueCell} key=${name} of=${name} entry=${entries[i]} excerpt=${shown[i]} differs=${Boolean(entries[i ? i - 1 : 1]) && !sameEntry(entries[i], entries[i ? i - 1 : 1])}>
+          ${label && html`<button type="button" class="plain next" title=${label} aria-label=${label} onClick=${() => onCarry({ from: i, to: i + 1, rows: [row] })}><${Icon} name="right" /></button>`}</${ValueCell}>`;
+      })}
+      <td class="row-actions">${row.differs && html`<button type="button" class="plain" aria-expanded=${String(open)} aria-label=${`${t('releases.see')} ${row.key}`} onClick=${onOpen}>${t('releases.see')}</button>`}</td></tr>
+    ${open && html`<tr key="open"><td colspan=${names.length + 3}>${pairs.map(i => html`<${ValueDiff} key=${i} name=${row.key} before=${entries[i] ?? ABSENT} after=${entries[i + 1] ?? ABSENT} labels=${[names[i], names[i + 1]]} />`)}</td></tr>`}`;
+}
+
+/** @param {{names: string[], rows: Row[], onCopied: () => void}} props */
+function Table({ names, rows, onCopied }) {
+  const { query } = route.value;
+  const kinds = useMemo(() => kindsOf(names), []);
+  const kind = Object.keys(kinds).find(one => one === query.get('kind')) ?? '';
+  const wanted = query.get('find') ?? '';
+  const [chosen, setChosen] = useState(/** @type {Set<string>} */ (new Set()));
+  const [from, setFrom] = useState(0);
+  const [open, setOpen] = useState('');
+  const [way, setWay] = useState(/** @type {Way|null} */ (null));
+  const mayWrite = names.map(name => name.includes('/') || usePermission('write', `config:${name}`).some); // always the same names; other clusters say it themselves
+  const shown = useMemo(() => rows.filter(row => kinds[kind](row) && matches(wanted, row.key, ...row.entries.map(entry => entry?.value))), [rows, kind, wanted]);
+  useEffect(() => setFrom(0), [kind, wanted]);
+  const offered = shown.filter(row => row.differs);
+  const picked = rows.filter(row => chosen.has(row.key) && row.differs);
+  const choose = (some, on) => setChosen(old => {
+    const next = new Set(old);
+    for (const { key } of some) { if (on) next.add(key); else next.delete(key); }
+    return next;
+  });
+  const steps = names.slice(1).map((_, i) => [i, i + 1]);
+  /** Two namespaces have a way back too. */
+  const ways = [...steps, ...(names.length === 2 ? [[1, 0]] : [])].filter(([, to]) => mayWrite[to])
+    .map(([start, to]) => ({ from: start, to, rows: picked.filter(row => row.entries[start] && !sameEntry(row.entries[start], row.entries[to])) }));
+  const last = Math.min(shown.length, from + PAGE);
+  const source = way ? names[way.from] : '';
+  const target = way ? names[way.to] : '';
+  return html`
+    <div class="row" role="group" aria-label=${t('sides.kinds')}>${Object.keys(kinds).map(one => [one, rows.filter(kinds[one]).length]).filter(([one, n]) => n || !one || one === kind).map(([one, n]) => html`<button type="button" class="kind" aria-pressed=${String(one === kind)}
+        onClick=${() => setQuery({ kind: one }, true)}>${named(one, names)} <strong>${formatNumber(n)}</strong></button>`)}
+      <input type="search" name="find" placeholder=${t('sides.filter')} aria-label=${t('sides.filter')} value=${wanted} onInput=${e => setQuery({ find: e.target.value }, true)} /></div>
+    ${ways.length > 0 && html`<div class="row"><span class="quiet" role="status">${t('keys.chosen', { n: formatNumber(picked.length) })}</span>
+      ${ways.map(one => html`<button type="button" class="copy-to" disabled=${!one.rows.length} onClick=${() => setWay(one)}>
+        ${t(one.rows.length ? 'sides.copy' : 'sides.copy.none', { n: formatNumber(one.rows.length), to: names[one.to] })}</button>`)}</div>`}
+    <div class="scroll" tabindex="0" role="group" aria-label=${t('tab.compare')}><table id="sides" class="sides-table">
+      <thead><tr><th scope="col">${ways.length > 0 && html`<input type="checkbox" aria-label=${t('sides.choose')} checked=${offered.length > 0 && offered.every(row => chosen.has(row.key))}
+          disabled=${!offered.length} onChange=${e => choose(offered, e.target.checked)} />`}</th>
+        <th scope="col">${t('keys.key')}</th>${names.map(name => html`<th scope="col" key=${name}><${NamespaceLink} ns=${name} /></th>`)}
+        <th scope="col"><span class="unseen">${t('releases.see')}</span></th></tr></thead>
+      <tbody>${shown.slice(from, last).map(row => html`<${Line} key=${row.key} names=${names} row=${row} ways=${ways} chosen=${chosen.has(row.key)} open=${open === row.key}
+        onChoose=${ways.length > 0 && (e => choose([row], e.target.checked))} onOpen=${() => setOpen(open === row.key ? '' : row.key)} onCarry=${setWay} />`)}</tbody></table></div>
+    ${!shown.length && html`<p class="empty">${t(rows.some(row => row.differs) ? 'keys.nomatch' : 'sides.equal')}</p>`}
+    ${shown.length > PAGE && html`<div class="row"><button type="button" disabled=${!from} onClick=${() => setFrom(from - PAGE)}>${t('page.previous')}</button>
+      <button type="button" disabled=${last === shown.length} onClick=${() => setFrom(last)}>${t('page.next')}</button>
+      <span class="quiet">${t('sides.part', { from: formatNumber(from + 1), to: formatNumber(last), all: formatNumber(shown.length) })}</span></div>`}
+    ${way && html`<${ChangesDialog} to=${target} title=${t('sides.copy.title', { n: formatNumber(way.rows.length), from: source, to: target })} why=${t('sides.comment', { from: source })}
+      steps=${way.rows.map(row => stepOf(row.key, row.entries[way.to] ?? null, row.entries[way.from] ?? null))} onClose=${() => setWay(null)}
+      onDone=${() => { setWay(null); setChosen(new Set()); onCopied(); }} />`}`;
+}
+
+/** Begins with the other environments of the same application. @param {{ns: string}} props */
+export function CompareNamespaces({ ns }) {
+  const here = (namespaces.value ?? []).map(one => one.name);
+  const all = [...here, ...remoteClusters.value.flatMap(cluster => cluster.namespaces.map(one => one.name))];
+  const others = all.filter(name => name !== ns);
+  const family = environmentsOf(ns, all);
+  const asked = others.find(name => name === route.value.query.get('with')) ?? '';
+  const names = asked ? [ns, asked] : family.length ? family : others.length === 1 ? [ns, ...others] : [];
+  const { rows, error, refresh } = useComparison(names);
+  if (!others.length) return html`<${RemoteClusters} /><p class="empty">${t('sides.alone')}</p>`;
+  return html`<div class="row"><label class="choice">${t('sides.with')}
+      <select id="with" value=${asked || (family.length ? '' : names[1] ?? '')} onChange=${e => setQuery({ with: e.target.value }, true)}>
+        ${(family.length > 0 || !names.length) && html`<option value="">${family.length ? t('sides.family', { names: family.filter(name => name !== ns).join(', ') }) : t('sides.which')}</option>`}
+        ${others.map(name => html`<option value=${name}><span class="ns" data-color=${colorOf(name)}>${name}</span></option>`)}</select></label><${RemoteClusters} /></div>
+    ${error && html`<div class="banner bad" role="alert">${error.message}</div>`}
+    ${rows ? html`<${Table} key=${names.join('/')} names=${names} rows=${rows} onCopied=${refresh} />` : names.length > 0 && !error && html`<${Skeleton} />`}`;
+}

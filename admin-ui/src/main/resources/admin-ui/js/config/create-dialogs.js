@@ -1,0 +1,41 @@
+// The two small dialogs that name something new.
+import { html, useState } from '../../vendor/ui.js';
+import * as api from '../api.js';
+import { t } from '../i18n.js';
+import { hasKey } from '../logic/keys.js';
+import { useSubmit } from '../hooks/requests.js';
+import { Dialog } from '../components/dialog.js';
+
+/** @param act makes it, if that takes more than to go there */
+function NameDialog({ title, label, hint, act, onClose, onMade }) {
+  const [name, setName] = useState('');
+  const { submit, busy, error, forget } = useSubmit(() => act(name.trim()), () => { onClose(); onMade(name.trim()); });
+  return html`<${Dialog} small title=${title} onClose=${onClose}>
+    <form onSubmit=${submit}>
+      <label class="field"><span>${label}</span>
+        <input name="name" required autocomplete="off" value=${name} aria-invalid=${String(Boolean(error))}
+          onInput=${e => { setName(e.target.value); forget(); }} /></label>
+      <p class="quiet">${hint}</p>
+      ${error && html`<div class="banner bad" role="alert">${error.message}</div>`}
+      <div class="actions">
+        <button type="button" onClick=${onClose}>${t('cancel')}</button>
+        <button class="primary" type="submit" disabled=${busy}>${t('create')}</button>
+      </div>
+    </form>
+  </${Dialog}>`;
+}
+
+export function NewNamespaceDialog({ onClose, onMade }) {
+  return html`<${NameDialog} title=${t('namespace.new')} label=${t('namespace.name')} hint=${t('namespace.hint')}
+    act=${api.createNamespace} onClose=${onClose} onMade=${onMade} />`;
+}
+
+/** Only leads to the editor of a key that does not exist yet; publishing there makes it. */
+export function NewKeyDialog({ names, onClose, onMade }) {
+  const act = async name => {
+    if (/^\/|\/\/|\/$|^\.{1,2}$|(^|\/)\.{1,2}(\/|$)/.test(name)) throw new Error(t('key.bad'));
+    if (names && hasKey(names, name)) throw new Error(t('key.taken'));
+  };
+  return html`<${NameDialog} title=${t('key.new')} label=${t('key.name')} hint=${t('key.hint')} act=${act}
+    onClose=${onClose} onMade=${onMade} />`;
+}

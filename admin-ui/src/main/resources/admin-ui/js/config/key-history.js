@@ -1,0 +1,97 @@
+// The versions of a key: who, when, why, what; any two side by side, who wrote each line, and back to any of them.
+import { html, useEffect, useState } from '../../vendor/ui.js';
+import * as api from '../api.js';
+import { t } from '../i18n.js';
+import { me } from '../identity.js';
+import { keyTarget } from '../logic/access.js';
+import { ABSENT, isText } from '../logic/draft.js';
+import { ValueDiff } from '../components/value-diff.js';
+import { Icon } from '../components/icon.js';
+import { lazy, NoPlaceholder } from '../components/lazy.js';
+import { usePermission } from '../hooks/permission.js';
+import { Skeleton } from '../components/skeleton.js';
+import { link, route, setQuery } from '../state.js';
+import { versionLabel } from './conflict.js';
+import { VersionList } from './version-list.js';
+
+const Blame = lazy(() => import('./blame.js').then(m => m.Blame));
+const RestoreDialog = lazy(() => import('./restore-dialog.js').then(m => m.RestoreDialog), NoPlaceholder);
+
+/** The value of a version; none until it is there. What was deleted is ABSENT with a number. @return {{revision?: any, error?: Error}} */
+function useRevision(ns, name, version) {
+  const [state, setState] = useState(/** @type {{version: number, revision?: any, error?: Error}} */ ({ version: -1 }));
+  useEffect(() => {
+    if (!version) return undefined;
+    let gone = false;
+    const told = answer => gone || setState({ version, revision: answer.value === null ? { ...answer, ...ABSENT, version, deleted: true } : answer });
+    api.revision(ns, name, version).then(told, error => gone || setState({ version, error }));
+    return () => { gone = true; };
+  }, [version]);
+  if (!version) return { revision: ABSENT };
+  return state.version === version ? state : {};
+}
+
+const VersionSelect = ({ name, label, value, revisions, onChange }) => html`<label class="choice">${label}
+  <select name=${name} value=${value} onChange=${e => onChange(Number(e.target.value))}>
+    ${revisions.map(one => html`<option value=${one.version}>${t('key.version', { n: one.version })}</option>`)}
+    ${revisions.at(-1)?.version === 1 && html`<option value="0">${t('publish.new')}</option>`}</select></label>`;
+
+function VersionDetails({ ns, name, revisions, version, against, newest, mayWrite, onRestored }) {
+  /** The version that is about to come back. */
+  const [restoring, setRestoring] = useState(/** @type {any} */ (null));
+  const after = useRevision(ns, name, version);
+  const before = useRevision(ns, name, against);
+  const error = after.error ?? before.error;
+  // of the newest version the last one can be restored, to take a change back
+  const back = version === newest.version ? before.revision : after.revision;
+  const canRestore = mayWrite && back && back.version > 0 && back.version !== newest.version && !back.deleted;
+  const lines = route.value.query.get('lines') === '1' && after.revision && isText(after.revision);
+  return html`<div class="fill">
+    <div class="row">
+      <${VersionSelect} name="against" label=${t('history.from')} value=${against} revisions=${revisions} onChange=${n => setQuery({ against: n }, true)} />
+      <${VersionSelect} name="version" label=${t('history.to')} value=${version} revisions=${revisions} onChange=${n => setQuery({ version: n, against: '' }, true)} />
+      <button type="button" id="lines" aria-pressed=${String(lines)} onClick=${() => setQuery({ lines: lines ? '' : '1' }, true)}>${t('history.lines')}</button>
+      <span class="spacer"></span>
+      ${canRestore && html`<button type="button" id="restore" onClick=${() => setRestoring(back)}>
+        <${Icon} name="undo" />${t('history.restore', { n: back.version, ns })}</button>`}</div>
+    ${error && html`<div class="banner bad" role="alert">${error.message}</div>`}
+    ${lines ? html`<${Blame} ns=${ns} name=${name} revisions=${revisions.filter(one => one.version <= version)} />`
+      : after.revision && before.revision ? html`<${ValueDiff} name=${name} before=${before.revision} after=${after.revision}
+        labels=${[versionLabel({ version: against }), t('key.version', { n: version })]} />` : !error && html`<${Skeleton} />`}
+    ${restoring && html`<${RestoreDialog} ns=${ns} name=${name} revision=${restoring} newest=${newest} onClose=${() => setRestoring(null)}
+      onRestored=${made => { setRestoring(null); onRestored(made); }} />`}
+  </div>`;
+}
+
+/** Who else did what to the key, for those who may know. */
+function AuditLink({ ns, name }) {
+  const offered = usePermission('administer', 'server').allowed && me.value?.signInRequired;
+  const address = `${link('access', 'audit')}?target=${encodeURIComponent(keyTarget(ns, name))}`;
+  return offered && html`<p class="trail"><a href=${address}>${t('history.audit')}</a></p>`;
+}
+
+export function KeyHistory({ ns, name, newest, mayWrite, onRestored }) {
+  const [revisions, setRevisions] = useState(/** @type {any[]|null} */ (null));
+  const [error, setError] = useState(/** @type {Error|null} */ (null));
+  useEffect(() => {
+    let gone = false;
+    const told = set => answer => gone || set(answer);
+    api.history(ns, name).then(told(answer => setRevisions(answer.revisions)),
+      told(e => (e.status === 404 ? setRevisions([]) : setError(e))));
+    return () => { gone = true; };
+  }, [newest.version]);
+
+  if (error) return html`<div class="banner bad" role="alert">${error.message}</div>`;
+  if (!revisions) return html`<${Skeleton} />`;
+  if (!revisions.length) return html`<p class="empty">${t('history.none')}</p>`;
+  const { query } = route.value;
+  const at = Math.max(0, revisions.findIndex(one => String(one.version) === query.get('version')));
+  const { version } = revisions[at];
+  const against = query.has('against') ? Number(query.get('against')) : (revisions[at + 1]?.version ?? 0);
+  return html`<${AuditLink} ns=${ns} name=${name} />
+    <div class="history">
+      <${VersionList} ns=${ns} name=${name} revisions=${revisions} newest=${newest} chosen=${version} onChoose=${n => setQuery({ version: n, against: '' }, true)} />
+      <${VersionDetails} ns=${ns} name=${name} revisions=${revisions} version=${version} against=${against} newest=${newest}
+        mayWrite=${mayWrite} onRestored=${onRestored} />
+    </div>`;
+}

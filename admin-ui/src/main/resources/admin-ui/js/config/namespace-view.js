@@ -1,0 +1,73 @@
+// A namespace as a whole: its keys, what was changed together, what waits, who follows it.
+import { html, useState } from '../../vendor/ui.js';
+import * as api from '../api.js';
+import { formatNumber, t } from '../i18n.js';
+import { ConfirmDialog } from '../components/confirm-dialog.js';
+import { Icon } from '../components/icon.js';
+import { lazy, NoPlaceholder } from '../components/lazy.js';
+import { usePermission } from '../hooks/permission.js';
+import { Popup } from '../components/popup.js';
+import { Tabs, currentTab } from '../components/tabs.js';
+import { link, route, toast } from '../state.js';
+import { KeyTable } from './key-table.js';
+import { loadNamespaces, colorOf, namespaces } from './namespaces.js';
+import { TimePicker } from './time-picker.js';
+
+const DeletedKeys = lazy(() => import('./deleted-keys.js').then(m => m.DeletedKeys));
+const Drafts = lazy(() => import('./drafts.js').then(m => m.Drafts));
+const Subscribers = lazy(() => import('./subscribers.js').then(m => m.Subscribers));
+const GrayReleasePanel = lazy(() => import('./gray-release.js').then(m => m.GrayReleasePanel));
+const PointInTimeView = lazy(() => import('./point-in-time.js').then(m => m.PointInTimeView));
+const CompareNamespaces = lazy(() => import('./compare-namespaces.js').then(m => m.CompareNamespaces));
+const Releases = lazy(() => import('./releases.js').then(m => m.Releases));
+const ImportDialog = lazy(() => import('./import-dialog.js').then(m => m.ImportDialog), NoPlaceholder);
+const SettingsDialog = lazy(() => import('./settings-dialog.js').then(m => m.SettingsDialog), NoPlaceholder);
+const exportNamespace = ns => import('./export.js').then(m => m.exportNamespace(ns)).catch(e => toast(e.message, 'bad'));
+
+const TABS = ['keys', 'releases', 'drafts', 'clients', 'compare', 'deleted'];
+
+/** @param {{ns: string, names: string[]|null, nsState: import('./namespaces.js').NamespaceState, onNewKey: () => void}} props */
+export function NamespaceView({ ns, names, nsState, onNewKey }) {
+  const [dialog, setDialog] = useState(/** @type {'import'|'settings'|'remove'|null} */ (null));
+  const close = () => setDialog(null);
+  const write = usePermission('write', `config:${ns}`).some;
+  const administer = usePermission('administer', `config:${ns}`).allowed;
+  const known = namespaces.value?.find(one => one.name === ns);
+  const shown = currentTab(TABS);
+  const at = route.value.query.get('at') ?? '';
+  const counts = { keys: names?.length, drafts: nsState.drafts.length };
+  const remove = async () => {
+    await api.deleteNamespace(ns);
+    toast(t('namespace.removed', { ns }));
+    await loadNamespaces();
+    location.hash = link('config');
+  };
+  return html`
+    <div class="row"><h1 class="ns" data-color=${colorOf(ns)}>${ns}</h1>
+      ${known?.review && html`<span class="badge flat"><${Icon} name="review" />${t('namespace.review')}</span>`}
+      <span class="quiet">${known?.description}</span><span class="spacer"></span>
+      ${write && html`<button type="button" id="import" onClick=${() => setDialog('import')}><${Icon} name="upload" />${t('import.open')}</button>`}
+      <button type="button" id="export" disabled=${!names?.length} onClick=${() => exportNamespace(ns)}>
+        <${Icon} name="download" />${t('export.go')}</button>
+      ${write && html`<button type="button" class="primary" id="new-key-here" onClick=${onNewKey}><${Icon} name="plus" />${t('key.new')}</button>`}
+      ${administer && html`<${Popup} id="namespace-menu" icon="more" label=${t('namespace.menu')} items=${[
+        { name: t('namespace.settings'), icon: 'settings', act: () => setDialog('settings') },
+        { name: t('namespace.remove'), icon: 'delete', danger: true, act: () => setDialog('remove') },
+      ]} />`}
+    </div>
+    ${nsState.gray.map(release => html`<${GrayReleasePanel} key=${release.number} brief ns=${ns} release=${release} all=${nsState.gray} mayWrite=${write} onChanged=${nsState.refresh} />`)}
+    <${Tabs} tabs=${TABS.map(tab => ({ name: tab, text: t(`tab.${tab}`), count: counts[tab] && formatNumber(counts[tab]) }))} shown=${shown}>${shown === 'keys' && html`<${TimePicker} at=${at} />`}</${Tabs}>
+    <div class="fill" role="tabpanel" id=${`panel-${shown}`} aria-labelledby=${`tab-${shown}`}>
+      ${shown === 'keys' && at && html`<${PointInTimeView} key=${at} ns=${ns} at=${at} mayWrite=${write} />`}
+      ${shown === 'keys' && !at && html`<${KeyTable} ns=${ns} names=${names} nsState=${nsState} mayWrite=${write} onNewKey=${onNewKey} />`}
+      ${shown === 'releases' && html`<${Releases} ns=${ns} mayWrite=${write} />`}
+      ${shown === 'drafts' && html`<${Drafts} ns=${ns} nsState=${nsState} review=${Boolean(known?.review)} />`}
+      ${shown === 'clients' && html`<${Subscribers} ns=${ns} />`}
+      ${shown === 'compare' && html`<${CompareNamespaces} ns=${ns} />`}
+      ${shown === 'deleted' && html`<${DeletedKeys} ns=${ns} mayWrite=${write} />`}
+    </div>
+    ${dialog === 'import' && html`<${ImportDialog} ns=${ns} onClose=${close} />`}
+    ${dialog === 'settings' && html`<${SettingsDialog} ns=${ns} onClose=${close} />`}
+    ${dialog === 'remove' && html`<${ConfirmDialog} danger title=${t('namespace.remove.title', { ns })} text=${t('namespace.remove.text')}
+      go=${t('namespace.remove.go')} act=${remove} onClose=${close} />`}`;
+}

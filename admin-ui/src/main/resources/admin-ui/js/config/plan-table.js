@@ -1,0 +1,45 @@
+// What would become of each key, with a look at the values: before an import, or a copy.
+import { html, useRef, useState } from '../../vendor/ui.js';
+import * as api from '../api.js';
+import { formatNumber, t } from '../i18n.js';
+import { ABSENT } from '../logic/draft.js';
+import { escapeInvisible } from '../logic/invisible.js';
+import { splitIntoReleases } from '../logic/plan.js';
+import { ValueDiff } from '../components/value-diff.js';
+import { versionLabel } from './conflict.js';
+
+const SHOWN = 500;
+
+/** @typedef {import('../logic/plan.js').Step} Step */
+
+/** @param {string} ns @param {{author: string, comment: string}} signed @param {Step[]} steps */
+const publish = (ns, signed, steps) =>
+  api.publishRelease(ns, { ...signed, changes: steps.map(({ key, before, after }) => ({ ...api.toChange(key, after), ifVersion: before?.version ?? 0 })) });
+
+/** Sends steps, in one release if they fit into it. After a failure it goes on with those that are left. */
+export function usePublishSteps(send = publish) {
+  const done = useRef(/** @type {WeakSet<Step>} */ (new WeakSet()));
+  return async (/** @type {string} */ ns, /** @type {{author: string, comment: string}} */ signed, /** @type {Step[]} */ steps) => {
+    const parts = splitIntoReleases(steps.filter(step => !done.current.has(step)));
+    if (parts.length > 1 && send === publish) await api.preflight(ns, parts);
+    for (const part of parts) {
+      await send(ns, signed, part);
+      for (const step of part) done.current.add(step);
+    }
+  };
+}
+
+/** @param {{steps: Step[], label: string, open?: string, left?: Set<string>, onFlip?: (key: string) => void}} props `open`: the key that is shown at once; `left`: keys that the reader leaves out, if he may */
+export function PlanTable({ steps, label, open = '', left, onFlip }) {
+  const [seen, setSeen] = useState(open);
+  const releases = splitIntoReleases(steps.filter(step => step.kind !== 'same' && !left?.has(step.key))).length;
+  return html`${releases > 1 && html`<p class="banner plain">${t('import.releases', { n: formatNumber(releases) })}</p>`}
+  <div class="scroll plan" tabindex="0" role="group" aria-label=${label}><table id="plan"><tbody>${steps.slice(0, SHOWN).map(step => html`<tr key=${step.key}>
+      ${onFlip && html`<td>${step.kind !== 'same' && html`<input type="checkbox" aria-label=${step.key} checked=${!left?.has(step.key)} onChange=${() => onFlip(step.key)} />`}</td>`}
+      <th scope="row" class="mono long">${escapeInvisible(step.key)}</th><td><span class="badge flat">${t(`import.${step.kind}`)}</span></td>
+      <td class="row-actions">${step.kind !== 'same' && html`<button type="button" class="plain" aria-expanded=${String(seen === step.key)} aria-label=${`${t('releases.see')} ${step.key}`}
+        onClick=${() => setSeen(seen === step.key ? '' : step.key)}>${t('releases.see')}</button>`}</td></tr>
+    ${seen === step.key && html`<tr key="seen"><td colspan="4"><${ValueDiff} name=${step.key} before=${step.before ?? ABSENT} after=${step.after ?? ABSENT}
+      labels=${[versionLabel(step.before ?? ABSENT), t('publish.after')]} /></td></tr>`}`)}</tbody></table></div>
+  ${steps.length > SHOWN && html`<p class="quiet">${t('delivery.cut', { shown: formatNumber(SHOWN), total: formatNumber(steps.length) })}</p>`}`;
+}

@@ -1,0 +1,124 @@
+// A namespace as it was at a moment, beside what it is now: what has changed since, by whom and why, and the way back.
+import { html, useEffect, useMemo, useState } from '../../vendor/ui.js';
+import * as api from '../api.js';
+import { formatDateTime, formatNumber, t } from '../i18n.js';
+import { escapeInvisible } from '../logic/invisible.js';
+import { parsePointInTime } from '../logic/point-in-time.js';
+import { stepOf } from '../logic/plan.js';
+import { excerpts, compareEntries } from '../logic/comparison.js';
+import { Age } from '../components/age.js';
+import { usePolled } from '../hooks/requests.js';
+import { ValueDiff } from '../components/value-diff.js';
+import { Skeleton } from '../components/skeleton.js';
+import { link } from '../state.js';
+import { ABSENT } from '../logic/draft.js';
+import { ChangesDialog } from './changes-dialog.js';
+import { ValueCell } from './value-cell.js';
+
+/** @typedef {import('../logic/comparison.js').Row} Row */
+
+const POLL_S = 5;
+const PAGE = 200;
+const DELETED = 10_000;
+
+const orNone = e => { if (e.status === 404) return []; throw e; };
+
+/** Whether the moment has not come yet. @param {string} at */
+function isFuture(at) {
+  const when = parsePointInTime(at);
+  return Boolean(when && 'ms' in when && when.ms > Date.now());
+}
+
+/** Who has deleted which key last, for those that are gone. */
+async function deletions(ns, rows) {
+  if (rows.every(row => row.entries[1])) return new Map();
+  const { keys } = await api.deletedKeys(ns, DELETED);
+  return new Map(keys.map(one => [one.key, one]));
+}
+
+/**
+ * The sides are then and now; read anew after each release.
+ * @return {{rows?: Row[], unknown?: string[], gone?: Map<string, any>, error?: any, refresh: () => void}}
+ */
+function usePointInTime(ns, at) {
+  const { answer: newest, error: silent, refresh } = usePolled(() => api.releases(ns, 1).then(found => found.releases[0]?.number ?? 0), POLL_S, [ns]);
+  const [state, setState] = useState(/** @type {{of: string, rows?: Row[], unknown?: string[], gone?: Map<string, any>, error?: any}} */ ({ of: '' }));
+  const of = `${ns} ${at}`;
+  useEffect(() => {
+    if (newest === null || isFuture(at)) return undefined;
+    let left = false;
+    const look = async () => {
+      const [{ entries, unknown }, now] = await Promise.all([api.valuesAt(ns, at), api.values(ns).catch(orNone)]);
+      const lost = new Set(unknown);
+      const rows = compareEntries(entries, now.filter(one => !lost.has(one.key)));
+      return { rows, unknown, gone: await deletions(ns, rows) };
+    };
+    look().then(found => left || setState({ of, ...found }), error => left || setState({ of, error }));
+    return () => { left = true; };
+  }, [of, newest]);
+  if (isFuture(at)) return { error: { status: 400 }, refresh };
+  return state.of === of ? { ...state, refresh } : { error: silent, refresh };
+}
+
+/** Why there is nothing to show, in the reader's words where he can do something about it. */
+function Unavailable({ error }) {
+  const known = { 400: 'past.future', 410: 'past.gone' }[error.status];
+  return html`<div class="banner ${known ? 'warn' : 'bad'}" id="no-past" role="alert">${known ? t(known) : error.message}
+    ${known === 'past.gone' && html`<span class="small">${error.message}</span>`}</div>`;
+}
+
+/** Who has made of it what it is now. */
+const Since = ({ ns, row, change }) => html`<td class="since">${change && html`<a href=${`${link('config', ns, row.key)}?tab=history`}>${change.author || '–'}</a>
+  <span class="quiet"> ${row.entries[1] ? '' : t('kind.DELETE')} <${Age} ms=${change.timeMs} />${change.comment && ` · “${change.comment}”`}</span>`}</td>`;
+
+function Line({ ns, row, change, chosen, open, onChoose, onOpen }) {
+  const shown = useMemo(() => excerpts(row), [row]);
+  const { differs, entries } = row;
+  return html`<tr>
+      <td>${differs && onChoose && html`<input type="checkbox" aria-label=${row.key} checked=${chosen} onChange=${onChoose} />`}</td>
+      <th scope="row"><a class="mono" href=${link('config', ns, row.key)}>${escapeInvisible(row.key)}</a></th>
+      ${['past.then', 'past.now'].map((side, i) => html`<${ValueCell} key=${side} of=${t(side)} entry=${entries[i]} excerpt=${shown[i]} differs=${differs && entries.every(Boolean)} />`)}
+      <${Since} ns=${ns} row=${row} change=${differs && change} />
+      <td class="row-actions"><button type="button" class="plain" aria-expanded=${String(open)} aria-label=${`${t('releases.see')} ${row.key}`} onClick=${onOpen}>${t('releases.see')}</button></td></tr>
+    ${open && html`<tr key="open"><td colspan="6"><${ValueDiff} name=${row.key} before=${entries[0] ?? ABSENT} after=${entries[1] ?? ABSENT} labels=${[t('past.then'), t('past.now')]} /></td></tr>`}`;
+}
+
+/** @param {{ns: string, at: string, mayWrite: boolean}} props `at`: as the address has it */
+export function PointInTimeView({ ns, at, mayWrite }) {
+  const { rows, unknown = [], gone, error, refresh } = usePointInTime(ns, at);
+  const [chosen, setChosen] = useState(/** @type {Set<string>} */ (new Set()));
+  const [open, setOpen] = useState('');
+  const [whole, setWhole] = useState(false);
+  const [shown, setShown] = useState(PAGE);
+  const [restoring, setRestoring] = useState(/** @type {Row[]|null} */ (null));
+  if (error) return html`<${Unavailable} error=${error} />`;
+  if (!rows) return html`<${Skeleton} />`;
+  const when = parsePointInTime(at);
+  const time = when && 'release' in when ? t('past.release', { n: when.release }) : formatDateTime(when?.ms);
+  const different = rows.filter(row => row.differs);
+  const picked = different.filter(row => chosen.has(row.key));
+  const back = picked.length ? picked : different;
+  const then = rows.filter(row => row.entries[0]);
+  const listed = whole ? then : different;
+  const flip = key => setChosen(old => {
+    const next = new Set(old);
+    if (!next.delete(key)) next.add(key);
+    return next;
+  });
+  const send = (to, signed, steps) => api.restore(to, { ...signed, at, versions: Object.fromEntries(steps.map(step => [step.key, step.before?.version ?? 0])) });
+  return html`<div class="row" id="past"><strong role="status">${t(!then.length ? 'past.nothing' : different.length ? 'past.title' : 'past.equal', { time, n: formatNumber(different.length) })}</strong>
+      <span class="spacer"></span>
+      ${then.length > 0 && html`<label class="choice"><input type="checkbox" name="whole" checked=${whole} onChange=${e => setWhole(e.target.checked)} />${t('past.whole', { n: formatNumber(then.length) })}</label>`}
+      ${mayWrite && (picked.length > 0 || (then.length > 0 && different.length > 0)) && html`<button type="button" id="go-back" class="primary" onClick=${() => setRestoring(back)}>
+        ${t(picked.length ? 'past.restore' : 'past.restore.all', { n: formatNumber(back.length) })}</button>`}</div>
+    ${unknown.length > 0 && html`<div class="banner warn" role="alert">${t('past.unknown', { keys: unknown.map(escapeInvisible).join(', ') })}</div>`}
+    ${listed.length > 0 && html`<div class="scroll" tabindex="0" role="group" aria-label=${t('past.label')}><table id="then" class="sides-table">
+      <thead><tr><th scope="col"><span class="unseen">${t('drafts.choose')}</span></th><th scope="col">${t('keys.key')}</th><th scope="col">${t('past.then')}</th>
+        <th scope="col">${t('past.now')}</th><th scope="col">${t('past.since')}</th><th scope="col"><span class="unseen">${t('releases.see')}</span></th></tr></thead>
+      <tbody>${listed.slice(0, shown).map(row => html`<${Line} key=${row.key} ns=${ns} row=${row} change=${row.entries[1] ?? gone?.get(row.key)} chosen=${chosen.has(row.key)}
+        open=${open === row.key} onChoose=${mayWrite && (() => flip(row.key))} onOpen=${() => setOpen(open === row.key ? '' : row.key)} />`)}</tbody></table></div>`}
+    ${listed.length > shown && html`<p><button type="button" onClick=${() => setShown(shown + PAGE)}>${t('timeline.more')}</button></p>`}
+    ${restoring && html`<${ChangesDialog} to=${ns} title=${t('past.restore.title', { ns, time })} why=${t('past.comment', { time })} send=${send}
+      steps=${restoring.map(({ key, entries }) => stepOf(key, entries[1] ?? null, entries[0] ?? null))} onClose=${() => setRestoring(null)}
+      onDone=${() => { setRestoring(null); setChosen(new Set()); refresh(); }} />`}`;
+}

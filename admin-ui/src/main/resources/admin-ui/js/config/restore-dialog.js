@@ -1,0 +1,38 @@
+// Going back to an earlier version is publishing it refresh: the same look before, and the same race with others.
+import { html, useState } from '../../vendor/ui.js';
+import * as api from '../api.js';
+import { t } from '../i18n.js';
+import { useSubmit } from '../hooks/requests.js';
+import { ValueDiff } from '../components/value-diff.js';
+import { Dialog } from '../components/dialog.js';
+import { author } from '../state.js';
+import { versionLabel } from './conflict.js';
+import { ConflictMarkerWarning } from './conflict-marker-warning.js';
+import { catchVersionConflict } from './version-conflict.js';
+import { AuthorCommentFields } from './author-comment-fields.js';
+
+/** @param revision with its value @param newest what applications have now */
+export function RestoreDialog({ ns, name, revision, newest, onClose, onRestored }) {
+  const n = revision.version;
+  const [comment, setComment] = useState(t('history.comment', { n }));
+  /** What is replaced: the version that the reader sees on the left, and no other. */
+  const [shown, setShown] = useState(newest);
+  const [late, setLate] = useState(false);
+  const restore = () => api.rollback(ns, name, n, shown.version, author.value, comment);
+  const { submit, busy, error } = useSubmit(() => catchVersionConflict(ns, name, restore), answer => {
+    setLate(Boolean(answer.inTheWay));
+    if (answer.inTheWay) setShown(answer.inTheWay);
+    else onRestored({ ...answer, value: revision.value, encoding: revision.encoding });
+  });
+  return html`<${Dialog} title=${t('history.restore.title', { name: `${ns}/${name}`, n })} onClose=${onClose}>
+    <form onSubmit=${submit}>
+      ${late && html`<div class="banner warn" role="alert">${shown.version
+        ? t('history.late', { n: shown.version, author: shown.author || '–' }) : t('history.late.deleted')}</div>`}
+      <${ValueDiff} name=${name} before=${shown} after=${revision} labels=${[`${t('history.now')}: ${versionLabel(shown)}`, `${t('history.then')}: ${t('key.version', { n })}`]} />
+      <${ConflictMarkerWarning} contents=${[revision]} />
+      ${error && html`<div class="banner bad" role="alert">${error.message}</div>`}
+      <${AuthorCommentFields} comment=${comment} onComment=${setComment} required />
+      <div class="actions"><button type="button" onClick=${onClose}>${t('cancel')}</button>
+        <button id="restore-now" class="primary" type="submit" disabled=${busy}>${t('history.restore.go', { ns })}</button></div>
+    </form></${Dialog}>`;
+}

@@ -1,0 +1,52 @@
+// What the people of a namespace have decided about it.
+import { html, useEffect, useState } from '../../vendor/ui.js';
+import * as api from '../api.js';
+import { t } from '../i18n.js';
+import { me } from '../identity.js';
+import { useSubmit } from '../hooks/requests.js';
+import { Dialog } from '../components/dialog.js';
+import { Skeleton } from '../components/skeleton.js';
+import { toast } from '../state.js';
+import { loadNamespaces } from './namespaces.js';
+
+const COLORS = ['', 'red', 'orange', 'yellow', 'green', 'blue', 'purple'];
+/** Numbers; 0 stands for what the dictionaries say of it. */
+const LIMITS = ['releases', 'releaseDays', 'revisions', 'revisionDays', 'nodes', 'bytes'];
+
+function Fields({ settings }) {
+  return html`
+    <label class="field"><span>${t('settings.description')}</span><input name="description" maxlength="2000" defaultValue=${settings.description} /></label>
+    <fieldset><legend>${t('settings.color')}</legend><div class="row">${COLORS.map(color => html`<label class="choice">
+      <input type="radio" name="color" value=${color} defaultChecked=${(settings.color ?? '') === color} />
+      <span class="ns" data-color=${color || undefined}>${t(`color.${color || 'none'}`)}</span></label>`)}</div></fieldset>
+    <label class="choice"><input type="checkbox" name="review" defaultChecked=${settings.review} disabled=${!me.value?.signInRequired && !settings.review} />
+      ${t('settings.review')}</label>
+    <label class="choice"><input type="checkbox" name="overlays" defaultChecked=${settings.reviewOverlays || !settings.review} />${t('settings.overlays')}</label>
+    ${settings.reviewEndAskedBy && html`<p class="quiet">${t('settings.review.asked', { who: settings.reviewEndAskedBy })}</p>`}
+    <label class="choice"><input type="checkbox" name="auditReads" defaultChecked=${settings.auditReads} />${t('settings.auditReads')}</label>
+    <details><summary>${t('settings.limits')}</summary><div class="question">${LIMITS.map(name => html`<label class="field"><span>${t(`settings.${name}`)}</span>
+      <input name=${name} type="number" min="0" defaultValue=${settings[name] || ''} placeholder=${t(`settings.${name}.none`)} /></label>`)}</div></details>`;
+}
+
+export function SettingsDialog({ ns, onClose }) {
+  const [settings, setSettings] = useState(/** @type {any} */ (null));
+  const [refusal, setRefusal] = useState(/** @type {Error|null} */ (null));
+  useEffect(() => { api.settings(ns).then(setSettings, setRefusal); }, []);
+  const { submit, busy, error } = useSubmit(async event => {
+    const fields = event.target.elements;
+    const now = await api.saveSettings(ns, {
+      version: settings.version,
+      description: fields.description.value.trim(), color: fields.color.value, review: fields.review.checked, reviewOverlays: fields.overlays.checked,
+      auditReads: fields.auditReads.checked,
+      ...Object.fromEntries(LIMITS.map(name => [name, Number(fields[name].value)])),
+    });
+    await loadNamespaces();
+    toast(t(now.reviewEndAskedBy ? 'settings.kept.review' : 'settings.kept', { ns }));
+  }, onClose);
+  const trouble = error ?? refusal;
+  return html`<${Dialog} small title=${t('settings.title', { ns })} onClose=${onClose}><form onSubmit=${submit}>
+    ${settings ? html`<${Fields} settings=${settings} />` : !refusal && html`<${Skeleton} rows=${4} />`}
+    ${trouble && html`<div class="banner bad" role="alert">${trouble.message}</div>`}
+    <div class="actions"><button type="button" onClick=${onClose}>${t('cancel')}</button>
+      <button class="primary" type="submit" disabled=${busy || !settings}>${t('access.save')}</button></div></form></${Dialog}>`;
+}

@@ -1,0 +1,30 @@
+// The field above the keys that leads to any moment of the past.
+import { html, useRef } from '../../vendor/ui.js';
+import { t } from '../i18n.js';
+import { toInputValue, parsePointInTime } from '../logic/point-in-time.js';
+import { setQuery } from '../state.js';
+
+/** After the last part of the time that somebody changes. */
+const DEBOUNCE_MS = 500;
+
+/** @param {{at: string}} props as the address has it; empty for now */
+export function TimePicker({ at }) {
+  const timer = useRef(0);
+  const moment = parsePointInTime(at);
+  const value = moment && 'ms' in moment ? toInputValue(moment.ms) : '';
+  const look = event => {
+    clearTimeout(timer.current);
+    const { value: text, validity } = event.target;
+    const go = () => {
+      timer.current = 0;
+      setQuery({ at: new Date(text).toISOString() });
+    };
+    if (text && validity.valid) timer.current = setTimeout(go, DEBOUNCE_MS);
+  };
+  // who begins to type has the present moment to change
+  const begin = event => { if (!event.target.value) event.target.value = toInputValue(Date.now()).slice(0, 16); };
+  const end = event => { if (!at && !timer.current) event.target.value = ''; };
+  return html`<span class="row" id="when"><label class="choice">${t('past.at')}
+      <input type="datetime-local" name="at" min="2000-01-01T00:00" value=${value} onFocus=${begin} onBlur=${end} onInput=${look} /></label>
+    ${at && html`<button type="button" id="now" onClick=${() => setQuery({ at: '' })}>${t('past.leave')}</button>`}</span>`;
+}

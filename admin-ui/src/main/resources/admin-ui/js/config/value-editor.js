@@ -1,0 +1,54 @@
+// The value of a key while somebody works on it.
+import { html, useEffect, useRef, useState } from '../../vendor/ui.js';
+import { t } from '../i18n.js';
+import { isText } from '../logic/draft.js';
+import { canFormat } from '../logic/formats.js';
+import { languageOf } from '../editor/preload.js';
+import { BinaryValue } from '../components/value-diff.js';
+import { Download, Upload } from '../components/file-buttons.js';
+import { Icon } from '../components/icon.js';
+import { toast } from '../state.js';
+import { FindingList } from './validation.js';
+
+/** Gives the element its text when it is new; afterwards the element is where the text lives. */
+function bind(element, ref, text, language, schema) {
+  if (!element) return; // called so before each drawing
+  if (ref.current !== element) element.value = text;
+  ref.current = element;
+  element.language = language;
+  element.schema = schema;
+}
+
+const Tool = ({ icon, label, id, act, pressed }) => html`<button type="button" class="plain" id=${id} title=${label} aria-label=${label} aria-pressed=${pressed}
+  onClick=${act}><${Icon} name=${icon} /></button>`;
+
+/** @param schema of the key, if it has one @param editor is given the element @param onText,onContent told what the reader makes of the value */
+export function ValueEditor({ name, draft, editor, format, schema, fixed, mayWrite, findings, onText, onContent }) {
+  const [large, setLarge] = useState(false);
+  const box = useRef(/** @type {any} */ (null));
+  useEffect(() => { if (editor.current) editor.current.marks = findings; }, [findings]);
+  const language = format === 'text' ? languageOf(name, draft.value) : format;
+  const tidy = async () => {
+    const { formatDocument } = await import('../logic/format-document.js');
+    const text = editor.current.value;
+    const value = canFormat(format) ? formatDocument(format, text) : null;
+    if (value === null) toast(t('editor.format.not'), 'bad');
+    else if (value === text) toast(t('editor.format.same'));
+    else onContent({ value, encoding: 'utf-8' });
+  };
+  const onKeyDown = event => { if (event.key === 'Escape' && large && !event.defaultPrevented) setLarge(false); };
+  return html`<div class="fill ${large ? 'large' : ''}" ref=${box} onKeyDown=${onKeyDown}>
+    <div class="row">
+      ${isText(draft) && html`<${Tool} icon="search" label=${t('editor.find')} act=${() => editor.current.find()} />
+        ${mayWrite && canFormat(format) && html`<${Tool} icon="format" id="format" label=${t('editor.format')} act=${tidy} />`}`}
+      <span class="spacer"></span>
+      <${Download} id="download" name=${name} content=${draft} />
+      ${mayWrite && html`<${Upload} onContent=${onContent} />`}
+      <${Tool} icon=${large ? 'window' : 'fullscreen'} id="fullscreen" pressed=${String(large)} label=${t(large ? 'editor.small' : 'editor.large')} act=${() => setLarge(!large)} />
+    </div>
+    ${isText(draft) ? html`<code-editor label=${t('key.editor', { name })} fixed=${fixed} ref=${el => bind(el, editor, draft.value, language, schema)}
+        onedit=${e => onText(e.detail)}></code-editor>`
+      : html`<div class="panel"><${BinaryValue} name=${name} content=${draft} /><p>${t('key.binary')}</p></div>`}
+    ${findings.length > 0 && html`<${FindingList} findings=${findings} onShow=${finding => editor.current.goTo(finding)} />`}
+  </div>`;
+}

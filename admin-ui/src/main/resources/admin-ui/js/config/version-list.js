@@ -1,0 +1,31 @@
+// A list of versions, each with who, when, why, and what became of a short value.
+import { html, useState } from '../../vendor/ui.js';
+import * as api from '../api.js';
+import { t } from '../i18n.js';
+import { describeChange } from '../logic/preview.js';
+import { Age } from '../components/age.js';
+import { useLoadWhenVisible } from '../hooks/load-when-visible.js';
+
+/** @param ask for the value of a version and the one before, if they may be short */
+function Version({ revision, chosen, ask, onChoose }) {
+  const [line, sides] = useLoadWhenVisible(ask);
+  return html`<li ref=${line}><button type="button" aria-pressed=${chosen === undefined ? undefined : String(chosen === revision.version)} onClick=${onChoose}>
+    <span class="row"><strong>${t('key.version', { n: revision.version })}</strong>
+      ${revision.kind !== 'PUT' && html`<span class="badge flat">${t(`kind.${revision.kind}`)}</span>`}<span class="spacer"></span>
+      <span class="quiet"><${Age} ms=${revision.timeMs} /></span></span>
+    ${sides && html`<span class="mono">${describeChange(sides[0], sides[1])} </span>`}
+    <span class="quiet">${revision.author}${revision.comment ? ` · “${revision.comment}”` : ''}</span>
+  </button></li>`;
+}
+
+/** @param {{ns: string, name: string, revisions: any[], newest: any, most?: number, chosen?: number, onChoose: (version: number) => void}} props */
+export function VersionList({ ns, name, revisions, newest, most = Infinity, chosen, onChoose }) {
+  const [asked] = useState(() => new Map());
+  /** Where the newest is long, the others are too; and each is asked for once. */
+  const isShort = describeChange({ value: null }, newest) !== '' || !newest.version;
+  const valueOf = one => one?.version === newest.version ? newest : one ? asked.get(one.version) ?? asked.set(one.version, api.revision(ns, name, one.version)).get(one.version) : { value: null };
+  const sides = i => Promise.all([valueOf(revisions[i + 1]), valueOf(revisions[i])]);
+  return html`<ul class="versions" tabindex="0" aria-label=${t('tab.history')}>${revisions.slice(0, most).map((revision, i) => html`<${Version} key=${revision.version} revision=${revision}
+    ask=${isShort && revision.kind !== 'DELETE' && (i + 1 < revisions.length || revision.version === 1) ? () => sides(i) : null}
+    chosen=${chosen} onChoose=${() => onChoose(revision.version)} />`)}</ul>`;
+}

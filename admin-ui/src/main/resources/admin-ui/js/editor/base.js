@@ -1,0 +1,153 @@
+// CodeMirror in custom elements. Each lives in a shadow root, where its styles are constructed style sheets: in the
+// page itself they would be inline styles, which the Content-Security-Policy forbids.
+// It is larger than all the rest of a page, so it comes when there is somebody for whom a plain text is not enough.
+import { firstInteraction } from '../api.js';
+import { t } from '../i18n.js';
+
+/** @typedef {typeof import('../../vendor/editor.js')} Bundle */
+
+/** @type {Promise<Bundle>|undefined} */
+let loading;
+let loaded = false;
+export const loadCodeMirror = () => (loading ??= firstInteraction.then(() => import('../../vendor/editor.js')).then(m => { loaded = true; return m; }));
+
+const LANGUAGES = {
+  json: m => m.json(), yaml: m => m.yaml(), yml: m => m.yaml(), xml: m => m.xml(),
+  properties: m => m.StreamLanguage.define(m.properties), conf: m => m.StreamLanguage.define(m.properties),
+  toml: m => m.StreamLanguage.define(m.toml), sh: m => m.StreamLanguage.define(m.shell),
+};
+
+/** The language of a key by its ending; keys without one are looked at. */
+export function languageOf(key, text) {
+  const ending = key.includes('.') ? key.split('.').at(-1).toLowerCase() : '';
+  if (ending in LANGUAGES) return ending;
+  return /^\s*[{[]/.test(text) ? 'json' : 'plain';
+}
+
+/** Made once, as languages are: CodeMirror keeps the style sheet of each for ever. */
+let looks;
+const look = m => (looks ??= [
+  m.syntaxHighlighting(m.HighlightStyle.define([
+    { tag: m.tags.keyword, color: 'light-dark(#7722cc, #d0a8ff)' },
+    { tag: [m.tags.string, m.tags.special(m.tags.string)], color: 'light-dark(#085a30, #8fd6a4)' },
+    { tag: [m.tags.number, m.tags.bool, m.tags.null], color: 'light-dark(#7d3f00, #f0b070)' },
+    { tag: [m.tags.propertyName, m.tags.definition(m.tags.propertyName), m.tags.tagName, m.tags.attributeName],
+      color: 'light-dark(#0b5394, #8fc1ff)' },
+    { tag: m.tags.comment, color: 'light-dark(#445049, #b0bdb7)', fontStyle: 'italic' },
+  ])),
+  m.EditorView.theme({
+    '&': { height: '100%', fontSize: '13px', backgroundColor: 'transparent', color: 'inherit' },
+    '.cm-scroller': { fontFamily: 'var(--mono)', overflow: 'auto' },
+    '.cm-gutters': { backgroundColor: 'var(--side)', color: 'var(--quiet)', border: 'none' },
+    '.cm-panels': { backgroundColor: 'var(--side)', color: 'inherit', fontFamily: 'var(--sans)' },
+    '.cm-panels.cm-panels-top': { borderBottom: '1px solid var(--line)' },
+    '.cm-panel.cm-search': { padding: '6px 28px 6px 8px', fontSize: '13px' },
+    '.cm-panel.cm-search label': { fontSize: '12px', display: 'inline-flex', alignItems: 'center', gap: '4px' },
+    '.cm-textfield, .cm-button': {
+      background: 'var(--bg)', color: 'inherit', border: '1px solid var(--edge)', borderRadius: '6px', fontSize: '13px', padding: '3px 8px', margin: '2px',
+    },
+    '.cm-panel.cm-search [name=close]': { color: 'inherit', fontSize: '18px', right: '8px', top: '6px' },
+    '.cm-tooltip': { backgroundColor: 'var(--bg)', color: 'inherit', border: '1px solid var(--line)', borderRadius: '6px' },
+    '.cm-tooltip.cm-tooltip-autocomplete > ul': { fontFamily: 'var(--mono)', maxWidth: 'min(480px, 90vw)' },
+    '.cm-tooltip.cm-tooltip-autocomplete > ul > li': { padding: '3px 8px' },
+    '.cm-tooltip-autocomplete ul li[aria-selected]': { backgroundColor: 'var(--chosen)', color: 'inherit' },
+    '.cm-completionDetail': { color: 'var(--quiet)', fontStyle: 'normal' },
+    '.cm-completionMatchedText': { textDecoration: 'none', fontWeight: '600' },
+    '.cm-tooltip.cm-completionInfo': { padding: '6px 8px', maxWidth: '300px', whiteSpace: 'pre-wrap' },
+    '.cm-diagnostic': { padding: '4px 8px' },
+    '.cm-activeLine, .cm-activeLineGutter': { backgroundColor: 'light-dark(#00000008, #ffffff0a)' },
+    '.cm-cursor': { borderLeftColor: 'currentColor' },
+    '&.cm-focused > .cm-scroller > .cm-selectionLayer .cm-selectionBackground, .cm-selectionBackground': {
+      backgroundColor: 'light-dark(#bfe3d8, #2d5548) !important',
+    },
+    '&.cm-merge-a .cm-changedLine': { backgroundColor: 'light-dark(#fde8e6, #3a1f1d) !important' },
+    '&.cm-merge-a .cm-changedText': { background: 'light-dark(#fbcdc8, #6e2823) !important' },
+    '&.cm-merge-b .cm-changedLine': { backgroundColor: 'light-dark(#e1f5e8, #16301f) !important' },
+    '&.cm-merge-b .cm-changedText': { background: 'light-dark(#b4e8c7, #1c5232) !important' },
+  }),
+]);
+
+/** What CodeMirror says itself, in the language of the page. */
+const phrases = () => ({
+  '$ unchanged lines': t('diff.unchanged', { n: '$' }), Find: t('find.find'), Replace: t('find.replace'), next: t('find.next'),
+  previous: t('find.previous'), all: t('find.all'), 'match case': t('find.case'), regexp: t('find.regexp'), 'by word': t('find.word'),
+  replace: t('find.replace.one'), 'replace all': t('find.replace.all'), close: t('close'),
+});
+
+/** @param end how lines end: without it CodeMirror would take each kind for a newline, and the text would change */
+export const baseExtensions = (m, end) => [
+  m.EditorState.lineSeparator.of(end), m.EditorState.phrases.of(phrases()),
+  m.lineNumbers(), m.highlightSpecialChars(), m.drawSelection(), m.bracketMatching(), m.EditorView.lineWrapping,
+  ...look(m),
+];
+
+const defined = new Map();
+
+export function languageExtension(m, language) {
+  if (!defined.has(language)) defined.set(language, LANGUAGES[language]?.(m) ?? []);
+  return defined.get(language);
+}
+
+const SKETCHED = 1000;
+
+export const createShadowRoot = host => {
+  const root = host.shadowRoot ?? host.attachShadow({ mode: 'open' });
+  const sheet = new CSSStyleSheet();
+  sheet.replaceSync(':host{display:block} .box{height:100%;max-height:inherit;overflow:auto} .plain{display:flex} .plain>div{flex:1;margin:0;padding:4px 6px 4px 48px;font:13px/1.4 var(--mono);white-space:pre-wrap;overflow-wrap:anywhere} .old{background:var(--bad-bg)} .new{background:var(--ok-bg)} .cm-mergeView,.cm-mergeViewEditors{min-height:100%}');
+  root.adoptedStyleSheets = [sheet];
+  const box = document.createElement('div');
+  box.className = 'box';
+  root.replaceChildren(box);
+  return { root, box };
+};
+
+/** What both classes share: a view that is made as soon as it can be, and let go with the element. */
+export class CodeMirrorElement extends HTMLElement {
+  /** @type {any} */
+  view = null;
+  #turn = 0;
+
+  connectedCallback() { this.show(); }
+
+  disconnectedCallback() {
+    this.#turn++;
+    this.view?.destroy();
+    this.view = null;
+    this.shadowRoot?.replaceChildren();
+  }
+
+  /** @param {Bundle} _m @param {{root: ShadowRoot, box: HTMLElement}} _place @return {{destroy: () => void}} */
+  make(_m, _place) { throw new Error('each class makes its own'); }
+
+  /** @return {string[]} */
+  get plain() { return []; }
+
+  /** Shows the plain texts until CodeMirror is there: of two, the beginnings, with the lines that the other has not. */
+  sketch() {
+    if (loaded || !this.isConnected) return;
+    const { box } = createShadowRoot(this);
+    box.classList.add('plain');
+    this.onpointerdown = () => this.view || this.focus();
+    const [first, second] = this.plain;
+    const element = (textContent, className = '') => Object.assign(document.createElement('div'), { textContent, className });
+    if (second === undefined) return box.append(element(first));
+    const sides = [first, second].map(text => text.split('\n', SKETCHED));
+    const marks = ['old', 'new'];
+    sides.forEach((lines, i) => {
+      const other = new Set(sides[1 - i]);
+      const side = element('');
+      side.append(...lines.map(line => element(line || ' ', other.has(line) ? '' : marks[i])));
+      box.append(side);
+    });
+  }
+
+  /** Makes the view anew; of several calls in a row the last one counts. */
+  async show() {
+    const mine = ++this.#turn;
+    this.sketch();
+    const m = await loadCodeMirror();
+    if (mine !== this.#turn || !this.isConnected) return;
+    this.view?.destroy();
+    this.view = this.make(m, createShadowRoot(this));
+  }
+}

@@ -1,0 +1,173 @@
+// An editor for one text.
+import { lineEnd } from '../logic/content.js';
+import { baseExtensions, languageExtension, loadCodeMirror, CodeMirrorElement } from './base.js';
+
+const MARK = '\uFEFF';
+
+/** The part in which two texts differ, so that the cursor stays where it is in the rest. */
+function difference(old, text) {
+  let from = 0;
+  while (from < old.length && from < text.length && old[from] === text[from]) from++;
+  let tail = 0;
+  while (tail < Math.min(old.length, text.length) - from && old.at(-1 - tail) === text.at(-1 - tail)) tail++;
+  return { from, to: old.length - tail, insert: text.slice(from, text.length - tail) };
+}
+
+/**
+ * Types over what is chosen. Chromium would give the new text the colour of the old one by an inline style, which the policy of the page refuses.
+ * @param {import('./base.js').Bundle} m
+ */
+const typingOver = m => m.EditorView.domEventHandlers({
+  beforeinput: (event, view) => {
+    const { state } = view;
+    if (event.inputType !== 'insertText' || !event.data || event.isComposing || state.readOnly || state.selection.main.empty) return false;
+    view.dispatch(state.replaceSelection(event.data), { userEvent: 'input.type', scrollIntoView: true });
+    return true;
+  },
+});
+
+/**
+ * An editor. A byte-order mark stays where it is, out of reach of the reader. Properties: `value` (setting it replaces the text), `language`, `schema` (offers names and values), `fixed` (nobody types). Attribute: `label`.
+ * Event `edit`: the reader changed the text.
+ */
+export class CodeEditor extends CodeMirrorElement {
+  /** Without the byte-order mark, which stands in `#start`. */
+  #text = '';
+  #start = '';
+  #language = 'plain';
+  /** The part of the view that can be exchanged while somebody types. */
+  #colours = /** @type {any} */ (null);
+  #undoable = /** @type {any} */ (null);
+  #completion = /** @type {any} */ (null);
+  /** As JSON; empty without one. */
+  #schema = '';
+  #fixed = false;
+  #awaited = false;
+  /** @type {{line: number, column: number, message: string}[]} */
+  #marks = [];
+
+  set fixed(fixed) {
+    if (fixed === this.#fixed) return;
+    this.#fixed = fixed;
+    if (!this.view) return;
+    this.#text = this.#written;
+    this.show();
+  }
+
+  get value() { return this.#start + this.#written; }
+
+  get #written() { return this.view ? this.view.state.sliceDoc() : this.#text; }
+
+  set value(text) { this.#replace(text, true); }
+
+  get plain() { return [this.#text]; }
+
+  /** Takes a text that somebody else wrote: undo brings back what the reader has changed, and not that. */
+  receive(text) { this.#replace(text, false); }
+
+  #replace(value, byReader) {
+    const old = this.#written;
+    this.#start = value.startsWith(MARK) ? MARK : '';
+    const text = value.slice(this.#start.length);
+    this.#text = text;
+    if (!this.view) this.sketch();
+    if (!this.view || old === text) return;
+    if (lineEnd(text) !== this.view.state.lineBreak) this.show();
+    else {
+      // positions count a line end as one character
+      const changes = this.view.state.lineBreak === '\n' ? difference(old, text)
+        : { from: 0, to: this.view.state.doc.length, insert: text };
+      this.view.dispatch({ changes, annotations: this.#undoable.of(byReader) });
+    }
+  }
+
+  set language(name) {
+    if (name === this.#language) return;
+    this.#language = name;
+    if (this.view) loadCodeMirror().then(m => this.view?.dispatch({ effects: this.#colours.reconfigure(languageExtension(m, this.#language)) }));
+    this.#complete();
+  }
+
+  /** @param {object|undefined} schema */
+  set schema(schema) {
+    const text = schema ? JSON.stringify(schema) : '';
+    if (text === this.#schema) return;
+    this.#schema = text;
+    this.#complete();
+  }
+
+  async #complete() {
+    if (!this.view || !this.#completion) return;
+    const [m, { canComplete, completion }] = await Promise.all([loadCodeMirror(), import('./completion.js')]);
+    const language = this.#language === 'yml' ? 'yaml' : this.#language;
+    const offer = this.#schema && canComplete(language) ? completion(m, language, JSON.parse(this.#schema)) : [];
+    this.view?.dispatch({ effects: this.#completion.reconfigure(offer) });
+  }
+
+  disconnectedCallback() {
+    this.#text = this.#written;
+    super.disconnectedCallback();
+  }
+
+  /** As soon as there is something to type in. */
+  focus() {
+    this.#awaited = !this.view;
+    this.view?.focus();
+  }
+
+  /** Opens the panel with which the reader searches the text. */
+  find() { loadCodeMirror().then(m => this.view && m.openSearchPanel(this.view)); }
+
+  /** Shows what is wrong where. @param {{line: number, column: number, message: string}[]} found */
+  set marks(found) {
+    this.#marks = found;
+    if (this.view) loadCodeMirror().then(m => this.#mark(m));
+  }
+
+  #mark(m) {
+    if (!this.view) return;
+    const { doc } = this.view.state;
+    const marks = this.#marks.filter(one => one.line > 0 && one.line <= doc.lines).map(({ line, column, message }) => {
+      const at = doc.line(line);
+      const from = Math.min(at.to, at.from + Math.max(0, column - 1));
+      return { from, to: Math.max(from, at.to), severity: 'error', message };
+    });
+    this.view.dispatch(m.setDiagnostics(this.view.state, marks));
+  }
+
+  /** @param {{line: number, column: number}} place counted from 1 */
+  goTo({ line, column }) {
+    if (!this.view) return;
+    const at = this.view.state.doc.line(Math.min(line, this.view.state.doc.lines));
+    this.view.dispatch({ selection: { anchor: Math.min(at.to, at.from + Math.max(0, column - 1)) }, scrollIntoView: true });
+    this.view.focus();
+  }
+
+  make(m, { root, box }) {
+    const end = lineEnd(this.#text);
+    this.#colours = new m.Compartment();
+    this.#completion = new m.Compartment();
+    if (this.#schema) queueMicrotask(() => this.#complete());
+    this.#undoable = m.Transaction.addToHistory;
+    const byReader = update => ['input', 'delete', 'undo', 'redo', 'move'].some(kind =>
+      update.transactions.some(tr => tr.isUserEvent(kind)));
+    const changed = m.EditorView.updateListener.of(update => {
+      if (!update.docChanged || !byReader(update)) return;
+      this.dispatchEvent(new CustomEvent('edit', { detail: this.#start + update.state.sliceDoc() }));
+    });
+    if (this.#awaited) queueMicrotask(() => this.focus());
+    return new m.EditorView({
+      doc: this.#text, root, parent: box,
+      extensions: [
+        ...baseExtensions(m, end), this.#colours.of(languageExtension(m, this.#language)), this.#completion.of([]), m.history(), m.indentOnInput(),
+        m.foldGutter(), m.lintGutter(), m.highlightActiveLine(), m.search({ top: true }), typingOver(m),
+        m.keymap.of([...m.defaultKeymap, ...m.historyKeymap, ...m.foldKeymap, ...m.searchKeymap, ...m.lintKeymap]),
+        m.EditorView.clipboardInputFilter.of(text => text.replace(/\r\n?|\n/g, end)),
+        m.EditorView.contentAttributes.of({ 'aria-label': this.getAttribute('label') ?? '' }), changed,
+        m.EditorState.readOnly.of(this.#fixed),
+      ],
+    });
+  }
+}
+
+customElements.define('code-editor', CodeEditor);

@@ -1,0 +1,66 @@
+// One lock with its whole queue.
+import { html, useEffect, useState } from '../../vendor/ui.js';
+import * as api from '../api.js';
+import { formatNumber, t } from '../i18n.js';
+import { withOwnerLabels } from '../logic/instance-names.js';
+import { Age } from '../components/age.js';
+import { usePolled } from '../hooks/requests.js';
+import { usePermission } from '../hooks/permission.js';
+import { RemoveEntryDialog } from './remove-entry-dialog.js';
+import { PagePlaceholder } from '../components/page-placeholder.js';
+import { useSessions } from '../hooks/sessions.js';
+import { formatZxid } from '../logic/zxid.js';
+import { route, setQuery, useTitle } from '../state.js';
+import { TableHead, HeldSince, LockKind } from './shared.js';
+import { LockSummary } from './summaries.js';
+
+function EntryRow({ place, entry, held, answer, at, onTake }) {
+  return html`<tr>
+    <td>${place}</td>
+    <td>${t(`locks.mode.${entry.mode}`)}</td>
+    <th scope="row">${entry.owner || '–'}</th>
+    <td class="mono">${entry.session}</td>
+    <td class="mono" title=${entry.token}>${formatZxid(entry.token)}</td>
+    <td><${Age} ms=${entry.sinceMs} now=${answer.nowMs} at=${at} /></td>
+    <td>${held ? html`<${HeldSince} entry=${entry} answer=${answer} at=${at} />` : '–'}</td>
+    <td class="row-actions">${onTake && html`<button type="button" class="plain danger" onClick=${onTake}
+      aria-label=${t('locks.take.of', { owner: entry.owner || entry.session })}>${t('locks.take')}</button>`}</td>
+  </tr>`;
+}
+
+export function LockDetails({ path }) {
+  const [taking, setTaking] = useState(/** @type {any} */ (null));
+  const mayTake = usePermission('administer', `path:${path}`).allowed;
+  const { answer, at, error, refresh } = usePolled(() => api.lock(path), 1, [path]);
+  const sessions = useSessions();
+  const lock = answer?.locks[0];
+  const asked = route.value.query.get('take') && mayTake && lock?.holders[0];
+  useEffect(() => {
+    if (!asked) return;
+    setTaking({ lock, entry: withOwnerLabels([asked], sessions)[0], held: true });
+    setQuery({ take: '' }, true);
+  }, [Boolean(asked)]);
+  useTitle(lock?.name ?? path, t('locks.title'));
+  if (!answer) return html`<${PagePlaceholder} title=${path} error=${error} />`;
+  const row = (entry, place, held) => html`<${EntryRow} key=${entry.entry} place=${place} entry=${entry} held=${held} answer=${answer} at=${at}
+    onTake=${mayTake && (() => setTaking({ lock, entry, held }))} />`;
+  return html`<div class="page">
+    <p><a href="#/locks">${t('locks.back')}</a></p>
+    <h1><span class="mono">${lock ? lock.name : path}</span>${lock && html`<${LockKind} lock=${lock} />`}</h1>
+    ${lock && html`<${LockSummary} lock=${lock} holders=${withOwnerLabels(lock.holders, sessions)} now=${answer.nowMs} />`}
+    ${error && html`<div class="banner bad" role="alert">${error.message}</div>`}
+    <section class="panel scroll" tabindex="0" aria-label=${t('locks.title')}>
+      ${!lock && html`<p class="empty">${t('locks.unused')}</p>`}
+      ${lock && html`<table>
+        <${TableHead} names=${['place', 'mode', 'owner', 'session', 'token', 'since.long', 'granted.long']} last=${t('locks.actions')} />
+        <tbody>
+          ${withOwnerLabels(lock.holders, sessions).map(e => row(e, html`<span class="badge ok">${t('locks.holds')}</span>`, true))}
+          ${withOwnerLabels(lock.queue, sessions).map((e, i) => row(e, formatNumber(i + 1), false))}
+        </tbody>
+      </table>`}
+      ${lock && lock.waiting > lock.queue.length && html`<p class="quiet">${t('locks.more', { n: formatNumber(lock.waiting) })}</p>`}
+    </section>
+    ${taking && html`<${RemoveEntryDialog} ...${taking} onClose=${() => setTaking(null)}
+      onDone=${() => { setTaking(null); refresh(); }} />`}
+  </div>`;
+}

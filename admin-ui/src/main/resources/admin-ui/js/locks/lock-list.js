@@ -1,0 +1,113 @@
+// All locks that are in use, for somebody who looks for the one that blocks.
+import { html, useState } from '../../vendor/ui.js';
+import * as api from '../api.js';
+import { formatDateTime, formatNumber, t } from '../i18n.js';
+import { shortNames } from '../logic/wait-cycle.js';
+import { filterLocks } from '../logic/filter.js';
+import { lastHours, sampleTimes } from '../logic/time-range.js';
+import { withOwnerLabels } from '../logic/instance-names.js';
+import { usePolled } from '../hooks/requests.js';
+import { Chart } from '../components/chart.js';
+import { usePermission } from '../hooks/permission.js';
+import { Skeleton } from '../components/skeleton.js';
+import { RemoveEntryDialog } from './remove-entry-dialog.js';
+import { useSessions } from '../hooks/sessions.js';
+import { formatZxid } from '../logic/zxid.js';
+import { link, route, setQuery, useTitle } from '../state.js';
+import { Deadlocks } from './deadlocks.js';
+import { TableHead, HeldSince, LockKind } from './shared.js';
+
+const SHOWN = 200;
+const PLACES = 3;
+/** In which it is shown how many waited. */
+const HOURS = 6;
+/** What is searched when there is a filter: as much as the server tells at once. */
+const SEARCHED = { locks: 1000, places: 100 };
+
+/** Of a long queue the first, and those whom the reader looks for. */
+const Waiting = ({ lock }) => (lock.waiting === 0 ? html`<span class="quiet">–</span>` : html`${formatNumber(lock.waiting)}
+  <span class="quiet small"> ${shortNames(lock.queue).join(', ')}</span>`);
+
+function Row({ lock, answer, at, onTake }) {
+  const [first] = lock.holders;
+  return html`<tr>
+    <th scope="row" class="long"><a class="mono" href=${link('locks', lock.path)}>${lock.name}</a><${LockKind} lock=${lock} /></th>
+    <td>${first ? first.owner || html`<span class="mono">${first.session}</span>` : '–'}${lock.held > 1 && html` <span class="quiet">+${formatNumber(lock.held - 1)}</span>`}</td>
+    <td>${first && html`<${HeldSince} entry=${first} answer=${answer} at=${at} />`}</td>
+    <td><${Waiting} lock=${lock} /></td>
+    <td class="mono" title=${first?.token}>${first && formatZxid(first.token)}</td>
+    <td class="row-actions">${first && onTake && html`<button type="button" class="plain danger" aria-label=${`${t('locks.release')} ${lock.name}`}
+      onClick=${() => onTake({ lock, entry: first, held: true })}>${t('locks.release')}</button>`}</td>
+  </tr>`;
+}
+
+/** The last of those locks that were taken away from their holders; nothing while there are none. */
+function ForcedReleases() {
+  const { answer } = usePolled(api.forcedReleases, 5);
+  if (!answer || answer.forcedReleases.length === 0) return null;
+  return html`<section class="panel scroll" tabindex="0" aria-label=${t('locks.taken')}><h2>${t('locks.taken')}</h2><table>
+    <${TableHead} names=${['taken.when', 'name', 'owner', 'taken.by', 'taken.reason']} />
+    <tbody>${answer.forcedReleases.map(r => html`<tr key=${r.zxid}>
+      <td>${formatDateTime(r.timeMs)}</td>
+      <td class="mono long">${r.name}</td>
+      <td>${r.owner || r.session}${!r.held && html` <span class="quiet">(${t('locks.taken.waited')})</span>`}</td>
+      <td>${r.author || '–'} <span class="quiet">${r.from}</span></td>
+      <td>${r.reason}</td>
+    </tr>`)}</tbody>
+  </table></section>`;
+}
+
+function Table({ answer, at, filter, sessions, onTake }) {
+  const locks = answer.locks.map(lock => ({ ...lock, holders: withOwnerLabels(lock.holders, sessions), queue: withOwnerLabels(lock.queue, sessions) }));
+  const shown = filterLocks(locks, filter, PLACES);
+  return html`<section class="panel scroll" tabindex="0" aria-label=${t('locks.title')}>
+    ${answer.locks.length === 0 && html`<p class="empty">${t('locks.none')}</p>`}
+    ${answer.locks.length > 0 && html`<table id="locks">
+      <${TableHead} names=${['name', 'holder', 'since.held', 'waiting', 'token']} last=${t('locks.actions')} />
+      <tbody>${shown.slice(0, SHOWN).map(lock => html`<${Row} key=${lock.path} lock=${lock} answer=${answer} at=${at} onTake=${onTake} />`)}</tbody>
+    </table>`}
+    ${answer.locks.length > 0 && !shown.length && html`<p class="empty">${t('locks.filter.none')}</p>`}
+    ${shown.length > SHOWN && html`<p class="quiet">${
+      t('locks.cut', { shown: formatNumber(SHOWN), total: formatNumber(shown.length) })}</p>`}
+    ${answer.locks.length < answer.total && html`<p class="quiet">${
+      t(filter ? 'locks.searched' : 'locks.cut', { shown: formatNumber(answer.locks.length), total: formatNumber(answer.total) })}</p>`}
+  </section>`;
+}
+
+/** How many have waited for locks in the last hours. */
+function Contention() {
+  const { answer } = usePolled(api.metrics, 10);
+  if (!answer?.waiting.some(n => n > 0)) return null;
+  const count = answer.waiting.length;
+  return html`<${Chart} title=${t('figure.waiting')} times=${sampleTimes(answer, count)} values=${answer.waiting} span=${lastHours(answer, count, HOURS)} />`;
+}
+
+export function LockList() {
+  useTitle(t('locks.title'));
+  const order = route.value.query.get('order') ?? 'waiting';
+  const filter = route.value.query.get('filter') ?? '';
+  const filtered = filter.trim() !== '';
+  const [taking, setTaking] = useState(/** @type {any} */ (null));
+  const mayTake = usePermission('administer', 'lock:').some;
+  const { answer, at, error, refresh } = usePolled(
+    () => (filtered ? api.locks(order, SEARCHED.locks, SEARCHED.places) : api.locks(order, SHOWN, PLACES)),
+    filtered ? 5 : 2, [order, filtered]);
+  const sessions = useSessions();
+  return html`<div class="page">
+    <div class="heading"><h1>${t('locks.title')}${answer && html` <span class="quiet">${formatNumber(answer.total)}</span>`}</h1>
+      <div class="row">
+        <input type="search" size="32" placeholder=${t('locks.filter')} aria-label=${t('locks.filter')} value=${filter}
+          onInput=${e => setQuery({ filter: e.target.value }, true)} />
+        <select aria-label=${t('locks.order')} value=${order} onChange=${e => setQuery({ order: e.target.value === 'waiting' ? '' : e.target.value }, true)}>
+          ${['waiting', 'name'].map(x => html`<option value=${x}>${t(`locks.order.${x}`)}</option>`)}
+        </select>
+      </div></div>
+    ${error && html`<div class="banner bad" role="alert">${error.message}</div>`}
+    <${Deadlocks} sessions=${sessions} onTake=${mayTake && setTaking} />
+    ${answer ? html`<${Table} answer=${answer} at=${at} filter=${filter.trim()} sessions=${sessions} onTake=${mayTake && setTaking} />`
+      : !error && html`<${Skeleton} />`}
+    <${Contention} />
+    <${ForcedReleases} />
+    ${taking && html`<${RemoveEntryDialog} ...${taking} onClose=${() => setTaking(null)} onDone=${() => { setTaking(null); refresh(); }} />`}
+  </div>`;
+}

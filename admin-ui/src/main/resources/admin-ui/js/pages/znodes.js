@@ -1,0 +1,93 @@
+// Any znode as any ZooKeeper client would see it. Changing it takes a switch first.
+import { html, useState } from '../../vendor/ui.js';
+import * as api from '../api.js';
+import { formatDateTime, formatNumber, t } from '../i18n.js';
+import { ownerOf } from '../logic/znode.js';
+import { usePolled } from '../hooks/requests.js';
+import { usePermission } from '../hooks/permission.js';
+import { Skeleton } from '../components/skeleton.js';
+import { formatZxid } from '../logic/zxid.js';
+import { link, route, useTitle } from '../state.js';
+import { ZnodeData } from '../znodes/data.js';
+import { CopyZnodeDialog, NewZnodeDialog, DeleteZnodeDialog } from '../znodes/dialogs.js';
+
+const childPath = (path, name) => (path === '/' ? `/${name}` : `${path}/${name}`);
+const at = path => `${link('tree')}?path=${encodeURIComponent(path)}`;
+
+function Crumbs({ path }) {
+  const names = path.split('/').filter(Boolean);
+  return html`<nav class="row mono" aria-label=${t('tree.path')}>
+    <a href=${at('/')}>/</a>
+    ${names.map((name, i) => html`<a href=${at(`/${names.slice(0, i + 1).join('/')}`)}>${name}</a>${i < names.length - 1 ? html`<span class="quiet">/</span>` : ''}`)}
+  </nav>`;
+}
+
+function StatTable({ stat }) {
+  const shown = {
+    czxid: formatZxid(stat.czxid), mzxid: formatZxid(stat.mzxid), pzxid: formatZxid(stat.pzxid),
+    ctime: stat.ctime ? formatDateTime(stat.ctime) : '–', mtime: stat.mtime ? formatDateTime(stat.mtime) : '–',
+    version: stat.version, cversion: stat.cversion, aversion: stat.aversion,
+    ephemeralOwner: stat.ephemeralOwner, dataLength: formatNumber(stat.dataLength), numChildren: formatNumber(stat.numChildren),
+  };
+  return html`<table class="stat"><tbody>${Object.entries(shown).map(([name, value]) =>
+    html`<tr><th scope="row" class="mono quiet">${name}</th><td class="mono">${value}</td></tr>`)}</tbody></table>`;
+}
+
+/** The key or lock that a znode belongs to, where people should change it. */
+function Owner({ path }) {
+  const owner = ownerOf(path);
+  if (!owner) return null;
+  return html`<p class="banner plain">${t(`tree.${owner.kind}`)} <a href=${link(...owner.place)}>${owner.name}</a></p>`;
+}
+
+const Acl = ({ acl }) => html`<section class="panel"><h2>ACL</h2><ul class="rules mono">${acl.map(one => html`<li>${one.scheme}:${one.id} ${one.perms}</li>`)}</ul></section>`;
+
+const WATCHES_S = 15;
+
+/** Who hears of changes, for those who may know who is connected. */
+function Watches({ path }) {
+  const mayRead = usePermission('read', 'server').allowed;
+  const { answer } = usePolled(mayRead ? () => api.watches(path) : null, WATCHES_S, [path, mayRead]);
+  return answer && html`<section class="panel" id="watches"><h2>${t('tree.watches')} <span class="quiet">${formatNumber(answer.sessions.length)}</span></h2>
+    <ul class="rules mono">${answer.sessions.slice(0, 20).map(id => html`<li><a href=${`${link('sessions')}?filter=${id}`}>${id}</a></li>`)}</ul></section>`;
+}
+
+export function ZnodesPage() {
+  const path = route.value.query.get('path') || '/';
+  useTitle(path, t('nav.tree'));
+  const { answer, error, refresh } = usePolled(() => api.znode(path), 3, [path]);
+  const mayWrite = usePermission('write', `path:${path}`).allowed;
+  const [editing, setEditing] = useState(false);
+  const [dialog, setDialog] = useState(/** @type {'new'|'copy'|'remove'|null} */ (null));
+  const close = () => setDialog(null);
+  return html`<div class="page">
+    <div class="row"><h1 class="unseen">${t('tree.title')}</h1><${Crumbs} path=${path} /><span class="spacer"></span>
+      ${editing && html`<button type="button" id="new-znode" onClick=${() => setDialog('new')}>${t('tree.new')}</button>
+        <button type="button" id="copy-znode" disabled=${path === '/' || answer?.below === undefined} onClick=${() => setDialog('copy')}>${t('tree.copy')}</button>
+        <button type="button" id="remove-znode" class="danger" disabled=${path === '/' || !answer} onClick=${() => setDialog('remove')}>${t('key.delete')}</button>`}
+      ${mayWrite && html`<label class="choice"><input type="checkbox" id="edit" role="switch" checked=${editing} onChange=${e => setEditing(e.target.checked)} />${t('tree.edit')}</label>`}</div>
+    <${Owner} path=${path} />
+    ${!answer && (error ? html`<p class="banner bad" role="alert">${error.message}</p>` : html`<${Skeleton} />`)}
+    ${answer && html`<div class="columns">
+      <div class="part">
+        <section class="panel"><h2>${t('tree.data')}</h2>
+          <${ZnodeData} key=${`${path} ${editing}`} path=${path} content=${answer.data === null ? null : { value: answer.data, encoding: answer.encoding ?? 'utf-8' }}
+            version=${answer.stat.version} editing=${editing} onSaved=${refresh} /></section>
+        <section class="panel"><h2>${t('tree.children')} <span class="quiet">${formatNumber(answer.stat.numChildren)}</span></h2>
+          <ul class="rules mono">${answer.children.map(name =>
+            html`<li><a href=${at(childPath(path, name))}>${name}</a></li>`)}</ul>
+          ${answer.children.length < answer.stat.numChildren && html`<p class="quiet">${t('tree.more')}</p>`}
+        </section>
+      </div>
+      <div class="part">
+        <details id="stat"><summary>Stat <span class="quiet">${t('key.version', { n: answer.stat.version })} · ${t('key.size', { n: formatNumber(answer.stat.dataLength) })}</span></summary>
+          <div class="scroll" tabindex="0" role="group" aria-label="Stat"><${StatTable} stat=${answer.stat} /></div></details>
+        ${answer.acl && html`<${Acl} acl=${answer.acl} />`}
+        <${Watches} path=${path} />
+      </div></div>`}
+    ${dialog === 'new' && html`<${NewZnodeDialog} parent=${path} onClose=${close} onDone=${made => { close(); location.hash = at(made); }} />`}
+    ${dialog === 'copy' && html`<${CopyZnodeDialog} path=${path} below=${answer.below} onClose=${close} onDone=${made => { close(); location.hash = at(made); }} />`}
+    ${dialog === 'remove' && html`<${DeleteZnodeDialog} path=${path} stat=${answer.stat} below=${answer.below} onClose=${close}
+      onDone=${() => { close(); location.hash = at(path.slice(0, path.lastIndexOf('/')) || '/'); }} />`}
+  </div>`;
+}

@@ -1,0 +1,59 @@
+// Where a search looks, and what it finds there.
+import * as api from '../api.js';
+import { me } from '../identity.js';
+import { t } from '../i18n.js';
+import { matchesAllWords } from '../logic/filter.js';
+import { formatOf } from '../logic/formats.js';
+import { link } from '../state.js';
+
+/** A place, or something to do. @typedef {{icon: string, text: string, more: string, href?: string, act?: () => void}} Hit */
+/** @typedef {{name: string, hits: Hit[]}} Group */
+
+const EACH = 8;
+const KEYS = 20;
+
+const pages = words => ['home', 'config', 'locks', 'sessions', 'tree', ...(me.value?.signInRequired ? ['access'] : [])]
+  .filter(page => matchesAllWords(words, page, t(`nav.${page}`))).map(page => ({ icon: page, text: t(`nav.${page}`), more: '', href: link(page) }));
+
+const keys = async (words, signal) => (await api.search(words, KEYS, signal)).found.map(one => ({
+  icon: formatOf(one.key), text: `${one.namespace}/${one.key}`, more: one.text.trim() || one.comment, href: `${link('config', one.namespace, one.key)}?edit=1`,
+}));
+
+const namespaces = async words => (await api.namespaces()).namespaces.filter(one => matchesAllWords(words, one.name, one.description))
+  .map(one => ({ icon: 'config', text: one.name, more: one.description ?? '', href: link('config', one.name) }));
+
+const locks = async words => (await api.locks('waiting', 1000, 20)).locks
+  .filter(lock => matchesAllWords(words, lock.name, ...[...lock.holders, ...lock.queue].flatMap(entry => [entry.owner, entry.session])))
+  .map(lock => ({ icon: 'locks', text: lock.name, more: lock.holders[0]?.owner || '', href: link('locks', lock.path) }));
+
+const sessions = async words => (await api.sessions()).sessions.filter(one => matchesAllWords(words, one.id, one.address, one.user, one.application))
+  .map(one => ({ icon: 'sessions', text: one.application || one.address || one.id, more: one.id, href: `${link('sessions')}?filter=${encodeURIComponent(one.id)}` }));
+
+const maySeeUsers = async () => me.value?.signInRequired && (await api.explain('administer', 'server')).allowed;
+
+const users = async words => (await maySeeUsers() ? (await api.users()).users : []).filter(one => matchesAllWords(words, one.name))
+  .map(one => ({ icon: 'users', text: one.name, more: one.roles.join(', '), href: link('access', 'users') }));
+
+const actions = async words => (await import('./actions.js')).findActions(words);
+
+const SOURCES = Object.entries({ pages, namespaces, keys, locks, sessions, users, actions });
+
+/** Who begins with what he wants to do finds it first. @param {string} words @param {Group} group */
+const isMeant = (words, { name, hits }) => name === 'actions' && hits.some(hit => hit.text.toLowerCase().startsWith(words.toLowerCase()));
+
+/**
+ * Tells what each place has, as the answers come, and without words what can be done; places that the reader may not see have nothing.
+ * @param {string} words @param {AbortSignal} signal @param {(groups: Group[], done: boolean) => void} tell
+ */
+export async function searchAll(words, signal, tell) {
+  /** @type {Map<string, Hit[]>} */
+  const all = new Map(SOURCES.map(([name]) => [name, []]));
+  const groups = () => [...all].filter(([, hits]) => hits.length).map(([name, hits]) => ({ name, hits }))
+    .sort((a, b) => Number(isMeant(words, b)) - Number(isMeant(words, a)));
+  await Promise.all(SOURCES.filter(([name]) => words || name === 'actions').map(async ([name, look]) => {
+    const hits = await Promise.resolve(look(words, signal)).catch(() => []);
+    all.set(name, hits.slice(0, name === 'keys' ? KEYS : EACH));
+    if (!signal.aborted) tell(groups(), false);
+  }));
+  if (!signal.aborted) tell(groups(), true);
+}

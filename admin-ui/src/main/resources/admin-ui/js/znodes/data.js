@@ -1,0 +1,25 @@
+// The data of a znode, and a way to change them.
+import { html, useState } from '../../vendor/ui.js';
+import * as api from '../api.js';
+import { t } from '../i18n.js';
+import { toBytes } from '../logic/content.js';
+import { isText } from '../logic/draft.js';
+import { useSubmit } from '../hooks/requests.js';
+import { BinaryValue } from '../components/value-diff.js';
+import { toast } from '../state.js';
+
+/** @param content null without data @param version that a change names, so that nobody's is lost */
+export function ZnodeData({ path, content, version, editing, onSaved }) {
+  const [text, setText] = useState(content?.value ?? '');
+  const [seen] = useState(version);
+  const { submit, busy, error } = useSubmit(async () => {
+    await api.writeZnode(path, toBytes({ value: text, encoding: 'utf-8' }), seen);
+    toast(t('tree.saved'));
+  }, onSaved);
+  if (content && !isText(content)) return html`<${BinaryValue} name=${path} content=${content} />`;
+  if (!editing) return content ? html`<pre class="value mono" tabindex="0">${content.value}</pre>` : html`<p class="quiet">${t('tree.nodata')}</p>`;
+  return html`<form class="part" onSubmit=${submit}>
+    <textarea name="data" class="mono" rows="10" aria-label=${t('tree.data')} spellcheck=${false} value=${text} onInput=${e => setText(e.target.value)}></textarea>
+    ${error && html`<div class="banner bad" role="alert">${error.message}</div>`}
+    <div class="actions"><button class="primary" type="submit" disabled=${busy || text === (content?.value ?? '')}>${t('access.save')}</button></div></form>`;
+}

@@ -1,0 +1,16 @@
+import assert from 'node:assert/strict';
+import test from 'node:test';
+import { toInputValue, parsePointInTime } from '../../main/resources/admin-ui/js/logic/point-in-time.js';
+
+test('a field has the time of the reader, and an address that of everybody', () => {
+  const ms = new Date(2026, 2, 9, 3, 5).getTime();
+  assert.equal(toInputValue(ms), '2026-03-09T03:05');
+  assert.equal(toInputValue(ms + 7000), '2026-03-09T03:05:07');
+  assert.deepEqual(parsePointInTime(new Date(toInputValue(ms)).toISOString()), { ms });
+});
+
+test('an address also names a release, and what is neither is no moment', () => {
+  assert.deepEqual(parsePointInTime('12'), { release: 12 });
+  assert.equal(parsePointInTime('last night'), null);
+  assert.equal(parsePointInTime(null), null);
+});
