@@ -6,33 +6,33 @@ import { clusterHealth } from '../../main/resources/admin-ui/js/logic/health.js'
 const client = (/** @type {string} */ state, /** @type {import('../../main/resources/admin-ui/js/logic/delivery.js').GrayValue[]} */ ...grayValues) =>
   ({ state, zxid: '1', application: 'shop', instance: '', address: '', labels: {}, grayValues });
 
-test('only who has the published value is counted, and no state is forgotten', () => {
+test('counts instances in every state', () => {
   const report = { applied: 1, gray: 1, pending: 0, clients: [client('applied'), client('gray'), client('asleep'), client('asleep')] };
   assert.deepEqual(countByState(report), [['applied', 1], ['gray', 1], ['asleep', 2]]);
   assert.equal(totalCount(report), 4);
-  assert.deepEqual(countByState({ applied: 3, pending: 1, refused: 0, offline: 0 }), [['applied', 3], ['pending', 1]]); // a server of an earlier release
+  assert.deepEqual(countByState({ applied: 3, pending: 1, refused: 0, offline: 0 }), [['applied', 3], ['pending', 1]]); // an older server
 });
 
-test('others are told by what they have, and by the gray release that counts', () => {
+test('groups instances by their effective gray release', () => {
   const six = { key: 'pool', release: 6, value: '222' };
   const clients = [client('gray', { key: 'pool', release: 7 }), client('gray', six), client('gray', six), client('applied')];
   assert.deepEqual(groupByGrayRelease(clients), [{ release: 6, n: 2, value: '222' }, { release: 7, n: 1, value: undefined }]);
   assert.deepEqual(groupByGrayRelease([client('gray', six, { key: 'size', release: 6, value: '1' })]), [{ release: 6, n: 1, value: undefined }]);
 });
 
-test('of two gray releases with the same key one counts', () => {
+test('finds the gray release that takes precedence for a shared key', () => {
   const release = (/** @type {number} */ number, /** @type {number} */ priority, /** @type {string} */ key) => ({ number, priority, keys: [{ key }] });
   const all = [release(1, 5, 'a'), release(2, 0, 'a'), release(3, 0, 'a'), release(4, 9, 'b')];
   assert.deepEqual(all.map(one => overridingReleases(one, all).map(({ number }) => number)), [[], [1, 3], [1], []]);
 });
 
-test('values stand in a sentence if they fit', () => {
+test('inlines short values only', () => {
   assert.equal(inlineValue({ value: '50', encoding: 'utf-8' }), '50');
   for (const value of ['a\nb', 'x'.repeat(41), null]) assert.equal(inlineValue({ value, encoding: 'utf-8' }), '');
   assert.equal(inlineValue({ value: 'AA==', encoding: 'base64' }), '');
 });
 
-test('all is well only if nothing needs attention', () => {
+test('the cluster is healthy only if nothing needs attention', () => {
   const status = { serverId: 1, serving: true, readOnly: false, role: 'LEADING', servers: [{ serverId: 1, kind: 'VOTER', role: 'LEADING', state: 'up' }] };
   assert.equal(clusterHealth(status, null).level, 'ok');
   assert.deepEqual(clusterHealth({ ...status, attention: ['deadlock: a waits for b'] }, null), { level: 'warn', word: 'deadlocks', values: { n: 1 } });

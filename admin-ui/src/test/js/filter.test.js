@@ -9,7 +9,7 @@ const locks = [
 ];
 const names = (/** @type {string} */ wanted) => filterLocks(locks, wanted, 3).map(lock => lock.name);
 
-test('a part of a name is enough, in any case', () => {
+test('matches substrings, ignoring case', () => {
   assert.ok(matches(' ORD', 'orders') && matches('') && matches('', undefined) && !matches('x', undefined, 'orders'));
   assert.deepEqual(names('ORDERS'), ['orders/42']);
   assert.deepEqual(names('tom'), ['report']);
@@ -17,7 +17,7 @@ test('a part of a name is enough, in any case', () => {
   assert.deepEqual(names('nobody'), []);
 });
 
-test('who waits far behind is shown with his place', () => {
+test('keeps a matching waiter deep in the queue, with its position', () => {
   assert.deepEqual(names('billing'), ['orders/42']);
   assert.deepEqual(filterLocks(locks, 'billing', 3)[0].queue.map(e => e.place), [1, 2, 3, 4]);
   assert.deepEqual(filterLocks(locks, '', 3)[0].queue.map(e => e.place), [1, 2, 3]);

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import test, { beforeEach, mock } from 'node:test';
 import { StreamHub } from '../../main/resources/admin-ui/js/stream/hub.js';
 
-// Node has no EventSource of its own, and the hub asks for this constant alone.
+// Node.js has no EventSource, and the hub needs only this constant.
 Object.assign(globalThis, { EventSource: { CLOSED: 2 } });
 
 /** @type {Map<string, any>} the open streams, by namespace */
@@ -32,7 +32,7 @@ function tab() {
 
 const put = (/** @type {string} */ key) => Object.assign(new Event('put'), { data: JSON.stringify({ key }) });
 
-test('one stream serves all tabs, and none is open while nobody looks', () => {
+test('shares one stream between tabs and closes it when all are hidden', () => {
   const [one, two, three] = [tab(), tab(), tab()];
   const counts = [];
   for (const [who, shown] of /** @type {const} */ ([[one, 'a'], [two, 'a'], [three, 'b'], [one, null], [two, null], [three, null], [one, 'a']])) {
@@ -42,7 +42,7 @@ test('one stream serves all tabs, and none is open while nobody looks', () => {
   assert.deepEqual(counts, [1, 1, 2, 2, 1, 0, 1]);
 });
 
-test('changes that come together are told together, to those who show their namespace', () => {
+test('batches changes and sends them to the tabs that show their namespace', () => {
   const [one, two] = [tab(), tab()];
   one.show('a');
   two.show('b');
@@ -54,7 +54,7 @@ test('changes that come together are told together, to those who show their name
   assert.equal(two.told.length, 0);
 });
 
-test('who comes late reads at once, and so do all when a stream was refused', () => {
+test('sends a resync to late tabs, and to all tabs after a rejected stream', () => {
   const [one, two] = [tab(), tab()];
   one.show('a');
   open.get('a').dispatchEvent(new Event('open'));
@@ -69,7 +69,7 @@ test('who comes late reads at once, and so do all when a stream was refused', ()
   assert.notEqual(open.get('a'), refused);
 });
 
-test('who is refused reads at once, so that he hears why, and is asked for less and less often', () => {
+test('backs off when a stream is rejected repeatedly', () => {
   const one = tab();
   one.show('a');
   open.get('a').dispatchEvent(new Event('open'));
@@ -85,7 +85,7 @@ test('who is refused reads at once, so that he hears why, and is asked for less 
   }
 });
 
-test('of more than three namespaces the others are read again from time to time', () => {
+test('polls namespaces beyond the first three', () => {
   const tabs = ['a', 'b', 'c', 'd'].map(namespace => {
     const one = tab();
     one.show(namespace);
@@ -99,7 +99,7 @@ test('of more than three namespaces the others are read again from time to time'
   assert.deepEqual([...open.keys()], ['b', 'c', 'd']);
 });
 
-test('a tab that vanished without a word is forgotten', () => {
+test('drops a tab that stops announcing itself', () => {
   tab().show('a');
   mock.timers.tick(120_000);
   assert.equal(open.size, 0);

@@ -1,15 +1,15 @@
 import assert from 'node:assert/strict';
 import test, { beforeEach } from 'node:test';
 
-/** Who the cookie stands for; nobody without one. @type {string|null} */
+/** The signed-in user, or null. @type {string|null} */
 let cookie = null;
-/** What was asked, without what is asked about the reader. @type {string[]} */
+/** Requests received, excluding identity checks. @type {string[]} */
 let asked = [];
 
 const answer = (/** @type {number} */ status, /** @type {object} */ body) =>
   new Response(JSON.stringify(body), { status, headers: { 'content-type': 'application/json' } });
 
-/** A server with users, as far as this test needs one. */
+/** A minimal fake server with authentication. */
 const server = async (/** @type {string} */ path, /** @type {{method: string, body?: string}} */ { method, body }) => {
   if (path.endsWith('/access/me')) return answer(200, { signInRequired: true, signedIn: cookie !== null, name: cookie, roles: [] });
   if (path.endsWith('/access/sign-in')) {
@@ -22,11 +22,11 @@ const server = async (/** @type {string} */ path, /** @type {{method: string, bo
 
 Object.assign(globalThis, { fetch: server, localStorage: { getItem: () => 'en' }, addEventListener: () => {} });
 const js = '../../main/resources/admin-ui/js';
-// by a name that the compiler does not follow: it would want types of all that these know
+// a computed path keeps the type checker from requiring types in these modules
 const { signIn, signInNeeded } = await import(`${js}/identity.js`);
 const api = await import(`${js}/api.js`);
 
-/** Lets everything happen that can happen by itself. */
+/** Waits for pending callbacks to run. */
 const settled = () => new Promise(resolve => { setTimeout(resolve, 5); });
 
 beforeEach(async () => {
@@ -35,7 +35,7 @@ beforeEach(async () => {
   asked = [];
 });
 
-test('what was refused is repeated when the reader has signed in again', async () => {
+test('retries a rejected request after sign-in', async () => {
   const all = Promise.all([api.namespaces(), api.createNamespace('orders')]);
   await settled();
   assert.deepEqual([signInNeeded.value, asked], [true, ['GET null', 'PUT null']]);
@@ -44,7 +44,7 @@ test('what was refused is repeated when the reader has signed in again', async (
   assert.deepEqual([signInNeeded.value, asked.slice(2)], [false, ['GET ann', 'PUT ann']]);
 });
 
-test('a change that one reader wanted is not made in the name of another', async () => {
+test('does not retry a write as a different user', async () => {
   const reading = api.namespaces();
   const refused = assert.rejects(api.createNamespace('orders'));
   await settled();
@@ -53,7 +53,7 @@ test('a change that one reader wanted is not made in the name of another', async
   assert.deepEqual(asked.slice(2), ['GET bob']);
 });
 
-test('who has signed in elsewhere meanwhile is not asked', async () => {
+test('does not prompt if another tab has signed in', async () => {
   const reading = api.namespaces();
   cookie = 'ann';
   await reading;

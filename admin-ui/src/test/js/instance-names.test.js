@@ -5,25 +5,25 @@ import { applicationOf, instanceLabel, withOwnerLabels } from '../../main/resour
 
 const session = { id: '0x1', application: 'billing', address: '/10.0.0.7:40112' };
 
-test('an instance is known by its name, application and address', () => {
+test('labels an instance with its name, application and address', () => {
   assert.equal(instanceLabel('4711@vm', session), 'billing · 10.0.0.7');
   assert.equal(instanceLabel('nightly', session), 'nightly · billing · 10.0.0.7');
   assert.equal(instanceLabel('billing', session), 'billing · 10.0.0.7');
 });
 
-test('by process and machine only if it has no name', () => {
+test('uses the process and host only if there is no name', () => {
   assert.equal(instanceLabel('4711@vm', undefined), '4711@vm');
   assert.equal(instanceLabel('4711@vm', { ...session, application: '4711@vm' }), '4711@vm · 10.0.0.7');
   assert.equal(instanceLabel(undefined, { id: '0x1' }), '0x1');
   assert.deepEqual(withOwnerLabels([{ session: '0x1' }, { session: '0x2' }], new Map([['0x1', session]])).map(entry => entry.owner), ['billing · 10.0.0.7', '0x2']);
 });
 
-test('clients are called by their first names where these tell them apart', () => {
+test('shortens client names if they stay unique', () => {
   const of = (/** @type {string[]} */ ...owners) => shortNames(owners.map(owner => ({ owner, session: '0x1' })));
   assert.deepEqual(of('shop · orders · 10.0.0.1', 'billing · 10.0.0.2'), ['shop', 'billing']);
   assert.deepEqual(of('shop · 10.0.0.1', 'shop · 10.0.0.2', ''), ['shop · 10.0.0.1', 'shop · 10.0.0.2', '0x1']);
 });
 
-test('instances of an application belong together', () => {
+test('groups instances by application', () => {
   assert.deepEqual(['checkout@pod-9', 'checkout', '4711@vm', '@x', null].map(applicationOf), ['checkout', 'checkout', '4711@vm', '@x', '']);
 });

@@ -8,14 +8,14 @@ const merged = ([base, theirs, mine]) => {
   return `${conflicts}:${text}`;
 };
 
-test('changes of both are merged line by line', () => {
+test('merges changes from both sides', () => {
   assert.equal(merged(['a\nb\nc\n', 'A\nb\nc\n', 'a\nb\nC\n']), '0:A\nb\nC\n');
   assert.equal(merged(['a\nb\n', 'a\nb\nc\n', 'x\na\nb\n']), '0:x\na\nb\nc\n');
   assert.equal(merged(['a\nb\n', 'a\n', 'a\nb\n']), '0:a\n');
   assert.equal(merged(['a\n', 'b\n', 'b\n']), '0:b\n');
 });
 
-test('where both changed the same lines both versions stand between marks', () => {
+test('marks conflicting lines', () => {
   const text = '<<<<<<< theirs\nb\n=======\nc\n>>>>>>> mine\n';
   assert.equal(merged(['a', 'b', 'c']), `1:${text}`);
   assert.ok(hasConflictMarkers(text));
@@ -23,11 +23,11 @@ test('where both changed the same lines both versions stand between marks', () =
   for (const none of ['a <<<<<<< b', 'A title\n========\n', '<<<<<<<<<']) assert.ok(!hasConflictMarkers(none));
 });
 
-test('two insertions at one place are a conflict, since nobody knows their order', () => {
+test('treats two insertions at the same position as a conflict', () => {
   assert.equal(merge('a\n', 'a\nb\n', 'a\nc\n').conflicts, 1);
 });
 
-test('what one side alone changed is taken whole, whatever the texts are', () => {
+test('takes a one-sided change unmodified', () => {
   let seed = 1;
   const random = (/** @type {number} */ n) => {
     seed = (seed * 48271) % 2147483647;
@@ -42,7 +42,7 @@ test('what one side alone changed is taken whole, whatever the texts are', () =>
   }
 });
 
-test('changes turn one text into the other', () => {
+test('applying a diff produces the target text', () => {
   const [a, b] = [[...'abcabba'], [...'cbabac']];
   const result = [];
   let at = 0;

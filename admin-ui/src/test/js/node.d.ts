@@ -1,4 +1,4 @@
-// What the tests use of Node. Its own types would give timers of browsers another type.
+// The Node.js APIs that the tests use. The full Node.js types conflict with the browser's timer types.
 declare module 'node:test' {
   export default function test(name: string, body: () => void | Promise<void>): void;
   export function beforeEach(body: () => void | Promise<void>): void;

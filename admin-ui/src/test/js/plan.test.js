@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import test from 'node:test';
 import { detectExporter } from '../../main/resources/admin-ui/js/logic/plan.js';
 
-test('exports of other centers are told from files', () => {
+test('detects Nacos and Apollo exports', () => {
   assert.equal(detectExporter(['DEFAULT_GROUP/app.yaml', 'PAY/limits']), 'Nacos');
   assert.equal(detectExporter(['PAY/limits', '.metadata.yml']), 'Nacos');
   assert.equal(detectExporter(['ann/shop/app.metadata', 'ann/shop/PRO/shop+default+application.properties']), 'Apollo');

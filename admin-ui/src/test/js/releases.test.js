@@ -11,7 +11,7 @@ import { ownerOf } from '../../main/resources/admin-ui/js/logic/znode.js';
 
 const text = (/** @type {string} */ value) => ({ value, encoding: 'utf-8' });
 
-test('to whom a change goes is all until somebody chooses less', () => {
+test('an audience includes all instances by default', () => {
   assert.ok(isEverybody(audienceOf(NOTHING_CHOSEN)));
   const some = audienceOf({ percent: '10', labels: { zone: 'a', stage: '' }, addresses: '10.0.0.1, 10.1.0.0/16' });
   assert.deepEqual(some, { percent: 10, labels: { zone: 'a' }, addresses: ['10.0.0.1', '10.1.0.0/16'] });
@@ -20,7 +20,7 @@ test('to whom a change goes is all until somebody chooses less', () => {
   assert.ok(!isEverybody(some));
 });
 
-test('who is ticked gets a rule that is for nobody else, if there is one', () => {
+test('derives a rule for the selected instances', () => {
   const on = (/** @type {string} */ address, /** @type {Record<string, string>} */ labels) => ({ address, labels });
   const [a, b, c, d] = [on('10.0.0.1', { zone: 'x' }), on('10.0.0.2', { zone: 'x' }), on('10.0.0.2', { zone: 'y', canary: '1' }), on('10.0.0.2', { zone: 'y' })];
   const all = [a, b, c, d];
@@ -33,30 +33,30 @@ test('who is ticked gets a rule that is for nobody else, if there is one', () =>
   assert.ok(isNobody(ruleFor([], all).choice));
 });
 
-test('who has the same address and labels as another is ticked with him', () => {
+test('selects instances with identical addresses and labels together', () => {
   const [a, b, c] = [{ address: '::1', labels: { x: '1', y: '2' } }, { address: '::1', labels: { y: '2', x: '1' } }, { address: '::1', labels: {} }];
   assert.deepEqual(withTwins([a], [a, b, c]), [a, b]);
 });
 
-test('each line has the version that wrote it', () => {
+test('attributes each line to a version', () => {
   const told = blame([{ version: 1, text: 'a\nb\nc\n' }, { version: 2, text: 'a\nB\nc\n' }, { version: 4, text: 'new\na\nB\n' }]);
   assert.deepEqual(told.map(one => `${one.version}${one.line}`), ['4new\n', '1a\n', '2B\n']);
 });
 
-test('what a client has is the newest version up to its last transaction', () => {
+test('finds the version that an instance has from its zxid', () => {
   const revisions = [{ version: 3, zxid: '30' }, { version: 2, zxid: '20' }];
   assert.equal(heldVersion(revisions, '29'), 2);
   assert.equal(heldVersion(revisions, '30'), 3);
   assert.equal(heldVersion(revisions, '9'), null);
 });
 
-test('labels can be chosen by name and value', () => {
+test('lists label names and values', () => {
   const client = (/** @type {Record<string, string>} */ labels) =>
     ({ labels, state: /** @type {const} */ ('applied'), zxid: '1', application: '', instance: '', address: '' });
   assert.deepEqual(labelsOf([client({ zone: 'b' }), client({ zone: 'a', stage: 'x' }), client({ zone: 'b' })]), [['stage', ['x']], ['zone', ['a', 'b']]]);
 });
 
-test('a key is what its settings say, then what its name says', () => {
+test('format settings take precedence over the extension', () => {
   assert.equal(formatOf('app.yml'), 'yaml');
   assert.equal(formatOf('pool.max'), 'text');
   const formats = { keys: { 'app*': { format: 'json' }, 'app/x*': { format: 'toml' }, 'app.yml': { format: 'any' } } };
@@ -65,17 +65,17 @@ test('a key is what its settings say, then what its name says', () => {
   assert.equal(formatOf('app.yml', formats), 'text');
 });
 
-test('a document is only formatted if it stays what it was', () => {
+test('formats a document only if its meaning is preserved', () => {
   assert.equal(formatDocument('json', '{"a":[1,"x  y"]}'), '{\n  "a": [\n    1,\n    "x  y"\n  ]\n}\n');
-  assert.equal(formatDocument('json', '{"a":12345678901234567890}'), null); // a number that JavaScript can't hold
-  assert.equal(formatDocument('json', '{"a":1,"a":2}'), null); // a name that is there twice
+  assert.equal(formatDocument('json', '{"a":12345678901234567890}'), null); // exceeds the precision of a JavaScript number
+  assert.equal(formatDocument('json', '{"a":1,"a":2}'), null); // duplicate key
   assert.equal(formatDocument('json', '{"a":'), null);
 });
 
-test('YAML and XML keep their comments, numbers, texts and line ends', () => {
+test('formatting YAML and XML preserves comments, numbers, text and line endings', () => {
   assert.equal(formatDocument('yaml', '# top\r\na:   1.10 # why\r\nb:\r\n    - {c:  12345678901234567890}\r\n'),
     '# top\r\na: 1.10 # why\r\nb:\r\n  - { c: 12345678901234567890 }\r\n');
-  assert.equal(formatDocument('yaml', 's: |\n   keep\n     this\n---\nt:  *none\n'), null); // names what isn't there
+  assert.equal(formatDocument('yaml', 's: |\n   keep\n     this\n---\nt:  *none\n'), null); // unresolved reference
   assert.equal(formatDocument('yaml', 's: |\n   keep\n     this\n---\nt:  on\n'), 's: |\n  keep\n    this\n---\nt: on\n');
   assert.equal(formatDocument('xml', '<?xml version="1.0"?><a b="1>2"><c/><!-- x --><d>text <b>x</b></d><e>  <f/></e></a>'),
     '<?xml version="1.0"?>\n<a b="1>2">\n  <c/>\n  <!-- x -->\n  <d>text <b>x</b></d>\n  <e>\n    <f/>\n  </e>\n</a>\n');
@@ -83,30 +83,30 @@ test('YAML and XML keep their comments, numbers, texts and line ends', () => {
   for (const wrong of ['<a><b></a>', '<a></a></b>', '<a>', 'a < b']) assert.equal(formatDocument('xml', wrong), null);
 });
 
-test('XML that never ends what it begins is refused at once', () => {
-  // who looks for the end from each beginning anew needs hours for this
+test('rejects unterminated XML in linear time', () => {
+  // a quadratic parser would take hours
   for (const begun of ['<!--a', '<![CDATA[', '<?a ', '<!a [', '<a b="', '<a ']) assert.equal(formatDocument('xml', begun.repeat(300_000)), null);
 });
 
-test('files become keys, without what systems leave behind', () => {
+test('maps files to keys and skips system files', () => {
   assert.deepEqual(pathsToKeys(['conf/app.yaml', 'conf/db/url', 'conf/.DS_Store', 'conf/db/'], true).map(([, key]) => key), ['app.yaml', 'db/url']);
   assert.deepEqual(pathsToKeys(['__MACOSX/x', 'db/url'], false), [['db/url', 'db/url']]);
   assert.deepEqual(pathsToKeys([], true), []);
 });
 
-test('a plan has what changes first', () => {
+test('a plan lists changed keys first', () => {
   const present = new Map([['a', { ...text('1'), version: 3 }], ['b', { ...text('2'), version: 1 }]]);
   const plan = planOf(present, new Map([['a', text('1')], ['c', text('3')], ['b', text('9')]]));
   assert.deepEqual(plan.map(step => `${step.kind} ${step.key} ${step.before?.version}`), ['changed b 1', 'new c undefined', 'same a 3']);
 });
 
-test('a znode leads to the key or the lock that it belongs to', () => {
+test('maps a znode to its key or lock', () => {
   assert.deepEqual(ownerOf('/config/orders/db/url'), { kind: 'key', name: 'orders/db/url', place: ['config', 'orders', 'db/url'] });
   assert.deepEqual(ownerOf('/locks/orders/17/_c_25017594-lock-0000000000'), { kind: 'lock', name: 'orders/17', place: ['locks', '/locks/orders/17'] });
   assert.equal(ownerOf('/app/x'), null);
 });
 
-test('arrows of a circle lead from one to the next and leave both free', () => {
+test('cycle arrows connect consecutive nodes without touching them', () => {
   const room = { width: 400, height: 200, gap: 40 };
   const [first, second] = cycleLayout(2, room);
   assert.ok(first.x < second.x);
@@ -115,7 +115,7 @@ test('arrows of a circle lead from one to the next and leave both free', () => {
   for (const point of cycleLayout(5, room)) assert.ok(point.x >= 39 && point.x <= 361 && point.y >= 39 && point.y <= 161);
 });
 
-test('what is too much for one release takes several', () => {
+test('splits oversized plans into several releases', () => {
   const steps = (/** @type {number} */ count, /** @type {number} */ bytes) => planOf(new Map(), new Map(Array.from({ length: count }, (_, i) => [`key-${i}`, text('x'.repeat(bytes))])));
   assert.deepEqual(splitIntoReleases(steps(1000, 10)).map(part => part.length), [1000]);
   assert.deepEqual(splitIntoReleases(steps(3, 1_000_000)).map(part => part.length), [1, 1, 1]);

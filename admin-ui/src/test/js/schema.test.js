@@ -3,14 +3,14 @@ import test from 'node:test';
 import { jsonContext, yamlContext, ITEM } from '../../main/resources/admin-ui/js/logic/cursor-context.js';
 import { membersAt, valuesAt } from '../../main/resources/admin-ui/js/logic/schema.js';
 
-/** The place of the bar in a text. */
+/** Returns the context at the | in a text. */
 const at = (/** @type {typeof jsonContext} */ find, /** @type {string} */ text) => {
   const place = find(text.replace('|', ''), text.indexOf('|'));
   return place && [place.path.map(step => (step === ITEM ? '[]' : String(step))).join('.'), place.isName ? 'name' : 'value',
     text.replace('|', '').slice(place.from, place.to), [...place.names].join()];
 };
 
-test('where somebody types in JSON', () => {
+test('finds the cursor context in JSON', () => {
   assert.deepEqual(at(jsonContext, '{"a": 1, "b|"}'), ['', 'name', '"b"', 'a']);
   assert.deepEqual(at(jsonContext, '{|\n "a": 1, "b": 2}'), ['', 'name', '', 'a,b']);
   assert.deepEqual(at(jsonContext, '{"s": {"po|\n "t": 2}, "u": 1}'), ['s', 'name', '"po', '']);
@@ -21,7 +21,7 @@ test('where somebody types in JSON', () => {
   for (const nothing of ['{"a" |', '{"a": 1 | }', '{"a": {} |, "b": 1}']) assert.equal(at(jsonContext, nothing), null);
 });
 
-test('where somebody types in YAML', () => {
+test('finds the cursor context in YAML', () => {
   const text = 'server:\n  port: 1\n  # remark\n  log: &\ntext: |\n  server:\n';
   assert.deepEqual(at(yamlContext, 'server:\n  port: 1\n  |\n  log: x\n'), ['server', 'name', '', 'port,log']);
   assert.deepEqual(at(yamlContext, 'server:\n  port: 1\n|\nother: 1'), ['', 'name', '', 'server,other']);
@@ -32,12 +32,12 @@ test('where somebody types in YAML', () => {
   assert.deepEqual(at(yamlContext, 'all:\n- name: a\n  |\n- name: b\n'), ['all.[]', 'name', '', 'name']);
   assert.deepEqual(at(yamlContext, 'all:\n  - na|\n'), ['all.[]', 'name', 'na', '']);
   assert.deepEqual(at(yamlContext, 'a: 1\n---\n|'), ['', 'name', '', '']);
-  assert.equal(at(yamlContext, `${text.replace('|', '>')}  a|`), null); // within a text
+  assert.equal(at(yamlContext, `${text.replace('|', '>')}  a|`), null); // inside a block scalar
   assert.equal(at(yamlContext, 'a:|'), null);
   assert.equal(at(yamlContext, '# a|'), null);
 });
 
-test('what a schema says of a place', () => {
+test('looks up members and values in a schema', () => {
   const schema = {
     type: 'object', required: ['level'],
     properties: {

@@ -5,30 +5,30 @@ import { fromBytes, lineEnd, toBytes } from '../../main/resources/admin-ui/js/lo
 import * as drafts from '../../main/resources/admin-ui/js/logic/draft.js';
 import { clusterHealth } from '../../main/resources/admin-ui/js/logic/health.js';
 
-test('an address leads back to its page, and one that was cut off to an explanation', () => {
+test('parses routes and detects truncated URLs', () => {
   assert.deepEqual(parseRoute(link('config', 'a b', 'x/y?#ä')).rest, ['a b', 'x/y?#ä']);
   assert.equal(parseRoute('').page, 'home');
   assert.equal(parseRoute('#/tree?path=%2Fa').query.get('path'), '/a');
   assert.equal(parseRoute('#/config/%E0%A4%A').page, 'broken');
 });
 
-test('values come back byte for byte, text or not', () => {
+test('round-trips text and binary values', () => {
   for (const bytes of [[], [0xef, 0xbb, 0xbf, 97, 13, 10], [0xff, 0, 13, 10], Array(100_000).fill(0xfe)]) {
     assert.deepEqual([...toBytes(fromBytes(new Uint8Array(bytes)))], bytes);
   }
   assert.equal(fromBytes(new Uint8Array([0xc3, 0xa4])).value, 'ä');
 });
 
-test('bytes are no text, even if they could be UTF-8', () => {
+test('treats UTF-8 with NUL as binary', () => {
   const isText = (/** @type {number[]} */ ...bytes) => drafts.isText(fromBytes(new Uint8Array(bytes)));
   assert.deepEqual([isText(), isText(97, 9, 13, 10), isText(97, 0), isText(0xd6, 0xd0)], [true, true, false, false]);
 });
 
-test('lines end as they all do, or with the newline alone', () => {
+test('detects line endings', () => {
   assert.deepEqual(['', 'a', 'a\nb', 'a\r\nb\r\n', 'a\r\nb\nc', '\na\r\n'].map(lineEnd), ['\n', '\n', '\n', '\r\n', '\n', '\n']);
 });
 
-test('a draft names the version that it was made of until the reader decides', () => {
+test('a draft keeps its base version until a conflict is resolved', () => {
   const one = { version: 1, value: 'a\nb\n', encoding: 'utf-8' };
   const two = { version: 2, value: 'A\nb\n', encoding: 'utf-8' };
   const draft = drafts.withContent(drafts.draftOf(one), { value: 'a\nB\n', encoding: 'utf-8' });
@@ -41,7 +41,7 @@ test('a draft names the version that it was made of until the reader decides', (
   assert.ok(!drafts.canMerge(draft, { ...two, encoding: 'base64' }));
 });
 
-test('the badge says the worst that is known', () => {
+test('the health badge shows the worst condition', () => {
   const server = (/** @type {number} */ serverId, state = 'up', kind = 'VOTER') => ({ serverId, state, kind, role: 'FOLLOWING' });
   const status = { serverId: 1, serving: true, readOnly: false, role: 'LEADING', servers: [server(1), server(2)] };
   const word = (changes = {}, error = /** @type {Error|null} */ (null)) =>

@@ -16,10 +16,10 @@ const text = { value: 'x', encoding: 'utf-8' };
 const match = () => sent.headers['If-Match'];
 
 /**
- * What each change of the page says of the version that its reader has seen: 7. Nothing newer is overwritten unseen.
+ * Writes that must send the expected version (7 here), so that they cannot overwrite a newer one.
  * @type {Record<string, [send: () => Promise<any>, seen: () => any]>}
  */
-const CARRY = {
+const VERSIONED = {
   publish: [() => api.publish('ns', 'key', text, 7, 'ann', ''), match],
   remove: [() => api.remove('ns', 'key', 7, 'ann', ''), match],
   rollback: [() => api.rollback('ns', 'key', 3, 7, 'ann', ''), match],
@@ -36,48 +36,48 @@ const CARRY = {
   removeZnode: [() => api.removeZnode('/a', 7, false), () => `"${new URLSearchParams(sent.path.split('?')[1]).get('version')}"`],
 };
 
-/** Those whose caller gives the versions in what he wishes, and those that replace nothing newer, each with the reason. */
-const OTHERS = {
+/** Writes that take versions from their caller or need none, with the reason. */
+const EXEMPT = {
   publishRelease: 'ifVersion of each change, version of each draft',
   startGray: 'ifVersion of each change',
   promoteGray: 'versions of the keys',
   restore: 'versions of the keys',
-  undoRelease: 'the release knows which versions it made',
-  abortGray: 'all have again what is published, whatever that is',
-  createNamespace: 'one that is there stays as it is',
-  deleteNamespace: 'refused while there are keys',
-  openKey: 'changes nothing that is kept',
-  closeKey: 'changes nothing that is kept',
-  removeUser: 'whoever it is now is to go',
-  signOutUser: 'whoever it is now is to go',
-  removeRole: 'refused while somebody has the role',
-  createToken: 'makes a new one',
-  revokeToken: 'a token never changes',
-  signIn: 'changes nothing of others',
-  signOut: 'changes nothing of others',
-  signInToCluster: 'changes nothing of others',
-  signOutOfCluster: 'changes nothing of others',
-  changePassword: 'names the old password',
-  transferLeadership: 'names who is to lead, whoever does now',
-  endSession: 'a session is never another one',
-  copyZnode: 'only to where nothing is',
-  forceRelease: 'the token of the hold',
+  undoRelease: 'the release records the versions that it created',
+  abortGray: 'reverts to whatever is published',
+  createNamespace: 'leaves an existing namespace unchanged',
+  deleteNamespace: 'rejected while the namespace has keys',
+  openKey: 'modifies no stored data',
+  closeKey: 'modifies no stored data',
+  removeUser: 'applies to any version of the user',
+  signOutUser: 'applies to any version of the user',
+  removeRole: 'rejected while the role is assigned',
+  createToken: 'creates a new token',
+  revokeToken: 'tokens are immutable',
+  signIn: 'affects only the caller',
+  signOut: 'affects only the caller',
+  signInToCluster: 'affects only the caller',
+  signOutOfCluster: 'affects only the caller',
+  changePassword: 'sends the old password',
+  transferLeadership: 'specifies the new leader',
+  endSession: 'session IDs are never reused',
+  copyZnode: 'the destination must not exist',
+  forceRelease: 'the fencing token of the entry',
 };
 
-test('each change says which version its reader has seen', async () => {
-  for (const [name, [send, seen]] of Object.entries(CARRY)) {
+test('every write sends the expected version', async () => {
+  for (const [name, [send, seen]] of Object.entries(VERSIONED)) {
     await send();
     assert.deepEqual([name, sent.method !== 'GET', seen()], [name, true, '"7"']);
   }
 });
 
-test('no change is forgotten here', async () => {
-  const known = new Set([...Object.keys(CARRY), ...Object.keys(OTHERS)]);
+test('every write is listed in this file', async () => {
+  const known = new Set([...Object.keys(VERSIONED), ...Object.keys(EXEMPT)]);
   const forgotten = [];
   for (const [name, ask] of Object.entries(api)) {
     if (typeof ask !== 'function' || known.has(name) || /^[A-Z]/.test(name)) continue;
     sent = { path: '', method: 'GET', headers: {}, body: null };
-    try { await ask('a', 'b', 'c'); } catch { /* it needs other arguments, and has sent nothing */ }
+    try { await ask('a', 'b', 'c'); } catch { /* wrong arguments, so nothing was sent */ }
     if (sent.method !== 'GET') forgotten.push(name);
   }
   assert.deepEqual(forgotten.filter(name => !['call', 'send', 'callAsAdmin'].includes(name)), []);

@@ -1,4 +1,4 @@
-// The server's HTTP API.
+// Client for the server's HTTP API.
 export * from './api/transport.js';
 export * from './api/access.js';
 export * from './api/cluster.js';

@@ -1,4 +1,4 @@
-// The frame around the pages: navigation, search, how the cluster is, messages.
+// Application shell: navigation, search, cluster health and toasts.
 import { html, render, useEffect, useState } from '../vendor/ui.js';
 import { initIdentity, me, signInNeeded } from './identity.js';
 import { language, setLanguage, t } from './i18n.js';
@@ -14,7 +14,7 @@ import { OpenPortWarning } from './access/client-port.js';
 import { NotFoundPage } from './pages/not-found.js';
 import { SearchButton, Search } from './search/search.js';
 
-/** Each is fetched when somebody is about to see it. */
+/** Pages are loaded on demand. */
 const PAGES = {
   home: () => import('./pages/home.js').then(m => m.HomePage),
   config: () => import('./pages/config.js').then(m => m.ConfigPage),
@@ -23,9 +23,9 @@ const PAGES = {
   tree: () => import('./pages/znodes.js').then(m => m.ZnodesPage),
   access: () => import('./pages/access.js').then(m => m.AccessPage),
 };
-/** Addresses that people may have kept. */
+/** Former page names, still supported for bookmarks. */
 const FORMER = { cluster: 'home' };
-/** The page about users is no page of a server without users; the first page offers to make the first. And who may not see the servers is not led to their clients. */
+/** Hides Access while no users exist (Home offers to create the first), and Clients from users who cannot view the cluster. */
 const offered = () => Object.keys(PAGES).filter(page => (page !== 'access' || me.value?.signInRequired) && (page !== 'sessions' || health.value.word !== 'hidden'));
 
 function Navigation({ page }) {
@@ -41,7 +41,7 @@ function Health() {
   return html`<span id="health" class="badge ${level}" role="status" title=${text}><span class="said">${text}</span></span>`;
 }
 
-/** The page with that name; null until it is there. */
+/** Returns the page component, or null while it is loading. */
 function usePage(name) {
   const [got, setGot] = useState(/** @type {{name: string, Page: any}|null} */ (null));
   const known = Object.hasOwn(PAGES, name);
@@ -70,7 +70,7 @@ function App() {
     <main id="content" tabindex="0">
       ${Page ? html`<${Page} />` : html`<div class="page"><${Skeleton} /></div>`}
     </main>
-    ${/* at the foot: above, it would push what somebody is about to click from under his pointer */
+    ${/* at the bottom, to avoid a layout shift under the pointer */
       level === 'bad' && html`<div class="banner bad foot" role="alert">${t(`health.${word}.long`)}</div>`}
     ${page === 'home' && html`<${OpenPortWarning} />`}
     <div class="toasts" role="status" aria-live="polite">
@@ -80,7 +80,7 @@ function App() {
     <${AdminKeyPrompt} />`;
 }
 
-/** Who has not been let in yet gets nothing but the sign-in page; later it stands in front of what he was at. */
+/** Before the first sign-in, only the sign-in page renders. After a session expires, it overlays the current page. */
 const Root = () => html`${(me.value || !signInNeeded.value) && html`<${App} />`}<${SignIn} />`;
 
 function toContent(event) {

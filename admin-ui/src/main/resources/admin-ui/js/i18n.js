@@ -1,4 +1,4 @@
-// Words of the UI in the language that the reader chose, or the browser's.
+// Translations and locale-aware formatting. The language defaults to the browser's.
 import { signal } from '../vendor/ui.js';
 import { interpolate } from './logic/interpolate.js';
 
@@ -18,7 +18,7 @@ export const languages = Object.entries(LANGUAGES);
 
 let asked;
 
-/** Loads a language's words, then shows them; the words of the old one stay until then. */
+/** Loads and activates a language. The previous one stays active while loading. */
 export async function setLanguage(code) {
   asked = code;
   const response = await fetch(new URL(`../i18n/${code}.json`, import.meta.url));
@@ -30,10 +30,10 @@ export async function setLanguage(code) {
   document.documentElement.lang = code;
 }
 
-/** The words for `key`, with `{name}` replaced by `values.name`. */
+/** Returns the message for `key`, with each `{name}` replaced by `values.name`. */
 export const t = (key, values = {}) => interpolate(messages.value[key] ?? key, values);
 
-/** Formats are dear to make and cheap to use: one of each kind and language. */
+/** Intl formatters are expensive to create, so they are cached by type, language and options. */
 const formats = new Map();
 
 function format(kind, options) {
@@ -42,26 +42,23 @@ function format(kind, options) {
   return formats.get(name);
 }
 
-/** Hour and minute of a moment. */
 export const formatMinute = ms => format(Intl.DateTimeFormat, { hour: '2-digit', minute: '2-digit', hourCycle: 'h23' }).format(ms);
 
-/** A moment in ms since 1970, in the reader's language. */
+/** Formats epoch milliseconds as a date and time. */
 export const formatDateTime = ms => format(Intl.DateTimeFormat, { dateStyle: 'medium', timeStyle: 'medium' }).format(ms);
 
-/** A day, in the reader's language. */
 export const formatDate = ms => format(Intl.DateTimeFormat, { dateStyle: 'medium' }).format(ms);
 
-/** The time of day. */
 export const formatTime = ms => format(Intl.DateTimeFormat, { hour: '2-digit', minute: '2-digit', second: '2-digit', hourCycle: 'h23' }).format(ms);
 
 const DAY_MS = 86_400_000;
 
-/** The time of day; with the date if that was another day. */
+/** Formats a time of day, including the date if it is more than a day old. */
 export function formatRecent(ms) {
   return Date.now() - ms < DAY_MS ? formatTime(ms) : format(Intl.DateTimeFormat, { month: 'short', day: 'numeric', hour: '2-digit', minute: '2-digit', hourCycle: 'h23' }).format(ms);
 }
 
-/** How long ago a moment was, in the reader's language. */
+/** Formats a relative time, such as "5 minutes ago". */
 export function formatAge(ms, now) {
   const seconds = Math.round((ms - now) / 1000);
   const relative = format(Intl.RelativeTimeFormat, { numeric: 'auto' });
@@ -71,7 +68,7 @@ export function formatAge(ms, now) {
   return relative.format(seconds, 'second');
 }
 
-/** How long something lasts, in the reader's language: in the largest unit that fits. */
+/** Formats a duration in the largest unit that fits. */
 export function formatDuration(ms) {
   const seconds = Math.max(0, Math.floor(ms / 1000));
   const [unit, size] = [['day', 86400], ['hour', 3600], ['minute', 60]].find(([, fits]) => seconds >= Number(fits)) ?? ['second', 1];

@@ -1,24 +1,23 @@
-// Who the reader is, and the way in. While there are no users nobody signs in, and all of this is silent.
+// The current user and the sign-in flow. Inactive while no users exist.
 import { signal } from '../vendor/ui.js';
 import * as api from './api.js';
 import { t } from './i18n.js';
 
 /** @typedef {{signInRequired: boolean, name: string|null, kind: string, roles: string[]}} Me */
 
-/** The reader who was let in last; null until one was. */
+/** The most recently authenticated user, or null. */
 export const me = signal(/** @type {Me|null} */ (null));
-/** Whether the sign-in page stands in front of everything; what is behind it waits and keeps what was typed. */
+/** Whether the sign-in page is shown. The page behind it keeps its state. */
 export const signInNeeded = signal(false);
 
-/** Whether one may sign in with the company's provider. */
 export const ssoAvailable = signal(false);
 
-/** Those who wait for the reader to sign in. @type {(() => void)[]} */
+/** Requests that are waiting for a sign-in. @type {(() => void)[]} */
 const waiting = [];
-/** A sign-in that goes on without the page. @type {Promise<unknown>} */
+/** A sign-in request in flight. @type {Promise<unknown>} */
 let pendingSignIn = Promise.resolve();
 
-/** Asks the server, and lets the reader in or shows the sign-in page. */
+/** Loads the current user, and shows the sign-in page if authentication is required. */
 export async function refreshIdentity() {
   const answer = await api.me();
   ssoAvailable.value = answer.provider;
@@ -30,7 +29,7 @@ export async function refreshIdentity() {
 
 const RETRY_MS = 2000;
 
-/** At the beginning: asks until there is an answer. */
+/** Loads the current user at startup, retrying until the server responds. */
 export const initIdentity = () => refreshIdentity().catch(() => { setTimeout(initIdentity, RETRY_MS); });
 
 /** @param {string} name @param {string} password */
@@ -40,7 +39,7 @@ export async function signIn(name, password) {
   await entered;
 }
 
-/** Ends all sign-ins with the old password, and this one goes on with the new one. */
+/** Changing the password ends all of the user's sessions, so this signs in again with the new one. */
 export async function changePassword(old, fresh) {
   const name = me.value?.name ?? '';
   const changed = api.changePassword(old, fresh).then(() => api.signIn(name, fresh)).then(refreshIdentity);
@@ -48,13 +47,13 @@ export async function changePassword(old, fresh) {
   await changed;
 }
 
-/** The page starts anew, so that nothing is left of what this reader saw. */
+/** Reloads the page to clear all of the user's data. */
 export async function signOut() {
   await api.signOut();
   location.reload();
 }
 
-/** Before a request is repeated that was refused; a change that one reader wanted is not made in the name of another. */
+/** Runs before a rejected request is retried. A write is never retried as a different user. */
 api.authPrompts.toSignIn = async method => {
   const before = me.value?.name;
   await pendingSignIn;

@@ -1,4 +1,4 @@
-// What the whole UI shares: where the reader is, how it looks, what was said to him, how the cluster is.
+// Global state: route, theme, author, toasts and cluster status.
 import { computed, signal, useEffect } from '../vendor/ui.js';
 import * as api from './api.js';
 import { signInNeeded } from './identity.js';
@@ -8,12 +8,12 @@ import { clusterHealth } from './logic/health.js';
 
 export { link } from './logic/routes.js';
 
-/** Where the reader is: the page's name and its parts, so that links, Back and reload all work. */
+/** The current route, derived from the URL so that links, Back and reload work. */
 export const route = signal(parseRoute(location.hash));
 
 /** @typedef {{name: string, content: import('./logic/content.js').Content}} Unsaved */
 
-/** `guard` is asked before the reader leaves unsaved work, which is `unsaved`; both are set by whoever holds it. */
+/** Set by the component that holds unsaved edits. `guard` confirms leaving; `unsaved` is the edited content. */
 export const unsavedWork = {
   guard: /** @type {(() => boolean)|null} */ (null),
   unsaved: /** @type {Unsaved|null} */ (null),
@@ -26,7 +26,7 @@ function onHash() {
   const stays = withoutQuery(location.hash) === withoutQuery(settled);
   if (!stays && unsavedWork.guard && !unsavedWork.guard()) {
     history.replaceState(null, '', settled || '#/');
-    route.value = { ...route.value }; // fields that say where the reader is show it again, and not where he would have gone
+    route.value = { ...route.value }; // re-render, so that controls such as the namespace selector revert to the current route
     return;
   }
   if (!stays) unsavedWork.guard = null;
@@ -34,7 +34,7 @@ function onHash() {
   route.value = parseRoute(location.hash);
 }
 
-/** Changes the query of the address, where tabs and filters are; `quietly`, without a step for the browser's Back. */
+/** Updates the URL's query parameters. With `quietly`, adds no browser history entry. */
 export function setQuery(changes, quietly = false) {
   const hash = withQuery(location.hash || '#/', changes);
   if (quietly) history.replaceState(null, '', hash);
@@ -42,7 +42,7 @@ export function setQuery(changes, quietly = false) {
   onHash();
 }
 
-/** What the browser's tab says. @param {string[]} parts the nearest first */
+/** Sets the document title. @param {string[]} parts most specific first */
 export function useTitle(...parts) {
   const title = [...parts, 'Latchkey'].filter(Boolean).join(' · ');
   useEffect(() => { document.title = title; }, [title]);
@@ -64,7 +64,7 @@ export function applyTheme() {
   else document.documentElement.dataset.theme = theme.value;
 }
 
-/** The name under which the reader publishes, remembered by this browser. */
+/** The author name for changes, stored in this browser. */
 export const author = signal(localStorage.getItem('latchkey.author') ?? '');
 
 export function setAuthor(name) {
@@ -81,13 +81,13 @@ export function toast(text, kind = 'ok') {
   setTimeout(() => { toasts.value = toasts.value.filter(x => x.id !== id); }, kind === 'bad' ? 9000 : 4500);
 }
 
-/** As the API tells it. */
+/** The cluster status returned by the API. */
 export const cluster = signal(/** @type {any} */ (null));
 export const clusterError = signal(/** @type {Error|null} */ (null));
 
 export const health = computed(() => clusterHealth(cluster.value, clusterError.value));
 
-/** Servers say for a moment that nobody leads; the reader wants to know who does then. */
+/** The last known leader. Servers briefly report no leader during an election. */
 let leader = 0;
 
 function announceNewLeader(status) {
@@ -97,12 +97,12 @@ function announceNewLeader(status) {
 }
 
 const ASK_MS = 2000;
-/** Who may not see the cluster may some day. */
+/** Polling interval after a 403 response. */
 const REFUSED_MS = 60_000;
 let asked = 0;
 let timer;
 
-/** Asks now, and again and again while the page is seen; of several questions the last one's answer counts. */
+/** Polls the cluster status while the page is visible. If requests overlap, the latest one wins. */
 export async function watchCluster() {
   clearTimeout(timer);
   if (document.hidden || signInNeeded.value) return;

@@ -1,4 +1,4 @@
-// Who did what. The address names the filter, so that other pages can lead here.
+// The audit log. Filters are stored in the URL so that other pages can link to a filtered view.
 import { html, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
 import { formatDate, formatDateTime, formatNumber, formatTime, t } from '../i18n.js';
@@ -13,17 +13,17 @@ import { AccessTable } from './shared.js';
 
 const SECONDS = 15;
 const SHOWN = 500;
-/** So many records are kept: a filter looks at all of them, and less often. */
+/** Number of records that the server retains. A filtered view loads all of them, so it polls less often. */
 const KEPT = 10_000;
 const FILTERED_SECONDS = 60;
 
 const TIMES = ['since', 'until'];
 const MINUTE_MS = 60_000;
 
-/** A moment as fields for a time have it, by the reader's clock. */
+/** Formats a timestamp for a datetime-local input, in local time. */
 const inField = ms => (ms ? sortableTime(ms).slice(0, 16).replace(' ', 'T') : '');
 
-/** In ms since 1970: the fields have minutes, and the last one counts to its end. */
+/** Parses an input as epoch milliseconds. Inputs have minute precision, so `until` includes the whole last minute. */
 const fromField = (name, value) => String(Date.parse(value) + (name === 'until' ? MINUTE_MS - 1 : 0));
 
 const applyFilter = event => {
@@ -40,7 +40,7 @@ function TargetLink({ target }) {
 
 const COLUMNS = ['when', 'who', 'address', 'door', 'action', 'target', 'result'];
 
-/** Browsers say a lot of themselves, and nothing that helps. */
+/** Omits the user agent for browsers, where it is long and uninformative. */
 const way = r => (r.says && r.way !== 'UI' ? `${r.way} (${r.says.split(' ')[0]})` : r.way || r.door);
 
 const AuthMethod = ({ record: r }) => html`<span title=${r.says && t('audit.says', { says: r.says })}>${way(r)}</span>`;
@@ -59,16 +59,16 @@ const valueOf = (field, value) => (field && ['none', 'true'].includes(value) ? t
 const changed = detail => parseAuditDetail(detail)
   .map(({ field, values }) => [field && t(`detail.${field}`), values.map(value => valueOf(field, value)).join(' → ')].filter(Boolean).join(' ')).join(', ');
 
-/** What became of it, for people: of sign-ins that were refused there is one record a minute. */
+/** The result column. The server aggregates failed sign-ins into one record per minute. */
 function Outcome({ record: r }) {
   const [, n] = /^refused (\d+) times$/.exec(r.result) ?? [];
   return html`<span title=${r.detail}>${n ? t('outcome.times', { n: formatNumber(Number(n)) }) : OUTCOMES.includes(r.result) ? t(`outcome.${r.result}`) : r.result}${r.detail && ` · ${changed(r.detail)}`}</span>`;
 }
 
-/** What was done, in the reader's language if that has a word for it. */
+/** Translates a known action; returns an unknown one unchanged. */
 const actionLabel = action => (ACTIONS.includes(action) ? t(`did.${action}`) : action);
 
-/** Saves all records that the filter lets through, and not only those that are shown. @param {{load: () => Promise<any[]>}} props */
+/** Exports all records that match the filter, including those that are not displayed. @param {{load: () => Promise<any[]>}} props */
 function Download({ load: all }) {
   const [busy, setBusy] = useState(false);
   const load = async kind => {
@@ -86,7 +86,7 @@ function Download({ load: all }) {
     items=${['csv', 'jsonl'].map(kind => ({ id: `audit-${kind}`, name: t(`audit.${kind}`), icon: 'download', disabled: busy, act: () => load(kind) }))} />`;
 }
 
-/** Who it was: of a token its name, which people know, as long as the server has it. */
+/** Resolves the actor of a record: a token ID becomes the token's name while the token exists. */
 function useNames() {
   const { answer } = usePolled(() => api.tokens({}), FILTERED_SECONDS);
   const names = new Map(answer?.tokens.map(token => [`token ${token.id}`, token.name]));
@@ -104,7 +104,7 @@ export function AuditLog() {
   const ask = limit => api.audit({ limit, action, since, until });
   const { answer, error } = usePolled(() => ask(filtered ? KEPT : SHOWN), filtered ? FILTERED_SECONDS : SECONDS, [filtered, action, since, until]);
   const records = answer && filter(answer).slice(0, SHOWN);
-  /** The date stands where a day begins. */
+  /** Shows the date only on the first record of each day. */
   const when = (r, i) => html`<time title=${formatDateTime(r.timeMs)}>${i > 0 && formatDate(records[i - 1].timeMs) === formatDate(r.timeMs) ? '' : html`<div>${formatDate(r.timeMs)}</div>`}${formatTime(r.timeMs)}</time>`;
   const row = (r, i) => ({ key: r.number ?? r.zxid + r.target, cells: [
     when(r, i), html`<span title=${r.who}>${nameOf(r)}</span>`, r.from || '–', html`<${AuthMethod} record=${r} />`, actionLabel(r.action), html`<${TargetLink} target=${r.target} />`, html`<${Outcome} record=${r} />`,

@@ -1,4 +1,4 @@
-// What applications may do on the client port that have not signed in, and one button each way.
+// Anonymous access to the client port: its status, and the dialogs that disable and restore it.
 import { html, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
 import { me } from '../identity.js';
@@ -15,19 +15,19 @@ const CLIENTS_SECONDS = 5;
 const Rules = ({ rules }) => html`<ul class="rules mono">${rules.map(rule => html`<li>${rule}</li>`)}</ul>`;
 
 /**
- * For administrators, on all pages but the one with the buttons, as long as everybody may change everything there. It stands at
- * the bottom, since it comes a moment after the page: nothing that a reader is about to click moves.
+ * Warns administrators while anonymous clients have full write access. The banner loads after the page, so it is at the bottom to avoid a
+ * layout shift.
  */
 export function OpenPortWarning() {
   const administers = usePermission('administer', 'server').allowed;
-  const concerned = administers && me.value?.signInRequired; // without users each port is open
+  const concerned = administers && me.value?.signInRequired; // without users, every port is open
   const { answer } = usePolled(concerned ? api.roles : null, SECONDS, [concerned]);
   if (!answer || !clientPortState(answer.roles).wide) return null;
   return html`<div class="banner warn foot" id="open-port" role="status">${t('port.wide')}
     <a href=${link('access', 'users')}>${t('port.see')}</a></div>`;
 }
 
-/** @param roles as the API tells them @param brief whether to be silent unless there is something to worry about */
+/** @param roles the roles returned by the API @param brief render only if anonymous clients have full write access */
 export function ClientPortPanel({ roles, brief, onChanged }) {
   const [asked, setAsked] = useState('');
   const port = clientPortState(roles);
@@ -43,14 +43,14 @@ export function ClientPortPanel({ roles, brief, onChanged }) {
   </section>`;
 }
 
-/** The rules are kept first: if only this step is done, the port is as it was. */
+/** Saves the rules before clearing them, so a partial failure leaves the port unchanged. */
 async function close({ rules, version }) {
   await api.putRole(WHEN_OPEN, rules);
   await api.putRole(ANONYMOUS, [], version);
   toast(t('port.closed'));
 }
 
-/** The port is opened first: if only this step is done, it is as before, and the kept rules do no harm. */
+/** Restores the rules before deleting their backup, so a partial failure leaves only an unused role. */
 async function open(rules) {
   await (areDefaultAnonymousRules(rules) ? api.removeRole(ANONYMOUS) : api.putRole(ANONYMOUS, rules));
   toast(t('port.opened'));
@@ -83,7 +83,7 @@ const AllowAnonymousDialog = ({ rules, onClose, onDone }) => html`<${PortDialog}
   <${Rules} rules=${rules} />
 </${PortDialog}>`;
 
-/** Who would be refused. A server knows only of its own connections who has signed in. */
+/** Lists the clients that would be denied. A server knows the authentication state of its own connections only. */
 function AnonymousClients() {
   const { answer, error } = usePolled(api.sessions, CLIENTS_SECONDS);
   if (error) return html`<div class="banner bad" role="alert">${error.message}</div>`;

@@ -1,4 +1,4 @@
-// Whether somebody may do something, and because of which rule.
+// Checks a permission and shows the rule that determined the result.
 import { html, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
 import { t } from '../i18n.js';

@@ -1,4 +1,4 @@
-// Names for rules. Those that come with the server stay as they are.
+// Role management. Built-in roles are read-only.
 import { html, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
 import { t } from '../i18n.js';
@@ -12,14 +12,14 @@ import { RowAction, AccessTable } from './shared.js';
 
 const AREAS = ['config', 'locks', 'tree', 'cluster'];
 
-/** What a role allows in one area, the most first. */
+/** A role's permissions in one area, strongest first. */
 function PermissionCell({ area, rules }) {
   const allowed = permissionGrid(rules).filter(one => one.area === area && one.names.length).reverse();
   if (!allowed.length) return html`<span class="quiet">–</span>`;
   return html`${allowed.map(({ verb, names }) => html`<div>${t(`why.${area === 'locks' && verb === 'write' ? 'lock' : verb}`)}${' '}<span class="mono quiet">${names.every(Boolean) ? names.join(', ') : area === 'cluster' ? '' : t('access.everything')}</span></div>`)}`;
 }
 
-/** @param roles as the API tells them @param onChanged asks for them anew */
+/** @param roles the roles returned by the API @param onChanged reloads the roles */
 export function RolesPanel({ roles, onChanged }) {
   const [dialog, setDialog] = useState(/** @type {{kind: string, role?: any}|null} */ (null));
   const close = () => setDialog(null);
@@ -51,7 +51,7 @@ function RoleDialog({ role, names, onClose, onDone }) {
   const [text, setText] = useState(role?.rules.join('\n') ?? '');
   const blind = writeOnlyTargets(parseRules(text));
   const namespaces = useNamespaces();
-  /** The rules for the sentence. */
+  /** Adds read and write rules for the selected namespace. */
   const letEdit = event => {
     if (!event.target.value) return;
     const target = `config:${event.target.value}`;

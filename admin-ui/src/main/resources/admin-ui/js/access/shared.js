@@ -1,9 +1,9 @@
-// What the tables about access have in common.
+// Components shared by the Access pages.
 import { html } from '../../vendor/ui.js';
 import { t } from '../i18n.js';
 import { editorRole } from '../logic/access.js';
 
-/** @param columns keys of the dictionaries, behind `access.` @param rows cells of each, the first its heading */
+/** @param columns message keys, without the `access.` prefix @param rows the cells of each row; the first is the row header */
 export function AccessTable({ title, columns, rows, empty }) {
   if (!rows.length) return html`<p class="empty">${empty}</p>`;
   return html`<div class="scroll" tabindex="0" role="group" aria-label=${title}><table>
@@ -14,16 +14,16 @@ export function AccessTable({ title, columns, rows, empty }) {
   </table></div>`;
 }
 
-/** @param name of the action, as the dictionaries have it behind `access.` @param of what it is about */
+/** @param name message key, without the `access.` prefix @param of the subject of the action */
 export const RowAction = ({ name, of, danger, onClick }) => html`<button type="button" class=${danger ? 'plain danger' : 'plain'}
   aria-label=${`${t(`access.${name}`)} ${of}`} onClick=${onClick}>${t(`access.${name}`)}</button>`;
 
-/** @param all names of roles that can be given @param given those that are */
+/** @param all assignable roles @param given currently assigned roles */
 export const RoleCheckboxes = ({ all, given = [] }) => html`<fieldset><legend>${t('access.roles')}</legend>
   <div class="row">${[...new Set([...all, ...given])].map(role => html`<label class="whole"><input type="checkbox" name="role" value=${role}
     defaultChecked=${given.includes(role)} /> ${role}</label>`)}</div></fieldset>`;
 
-/** The shortest way to a role for one namespace, which need not be in any list yet. */
+/** Assigns the built-in editor role of a namespace, which the role list does not include. */
 export const NamespaceEditorField = ({ namespaces }) => html`<label class="field"><span>${t('access.edits')}</span>
   <select name="role"><option value="">–</option>
     ${namespaces.map(({ name }) => html`<option value=${editorRole(name)}>${name}</option>`)}</select></label>`;

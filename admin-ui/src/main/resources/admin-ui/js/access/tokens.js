@@ -1,4 +1,4 @@
-// What applications show instead of a name and a password.
+// Access token management.
 import { html, useRef, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
 import { formatDateTime, t } from '../i18n.js';
@@ -11,7 +11,7 @@ import { RowAction, roleBadges, RoleCheckboxes, selectedRoles, AccessTable } fro
 
 const SECONDS = 15;
 
-/** Why somebody should look at a token, as the API takes it. */
+/** Token filters, as API query parameters. */
 const FILTERS = { neverExpires: 'true', unusedDays: '90', makerGone: 'true' };
 
 /** @param {Record<string, string>} only @param {string} name @param {string} value */
@@ -20,7 +20,7 @@ function toggleFilter(only, name, value) {
   return was ? others : { ...only, [name]: value };
 }
 
-/** @param roles that the reader can give */
+/** @param roles the roles that the user may assign */
 export function TokensPanel({ roles }) {
   const [only, setOnly] = useState(/** @type {Record<string, string>} */ ({}));
   const { answer, error, refresh } = usePolled(() => api.tokens(only), SECONDS, [only]);
@@ -76,9 +76,7 @@ function CreateTokenDialog({ roles, onClose, onMade }) {
 }
 
 /**
- * Whether the text, which is selected, is in the clipboard now. Pages that come without TLS have only the older way to
- * it, and browsers may refuse both.
- *
+ * Copies the selected text and returns whether it succeeded. The Clipboard API requires TLS, so this falls back to `execCommand`.
  * @param {string} text
  */
 async function copyToClipboard(text) {
@@ -90,7 +88,7 @@ async function copyToClipboard(text) {
   }
 }
 
-/** The only time that anybody sees it. */
+/** Shows a new token. It cannot be retrieved later. */
 function CreatedTokenDialog({ token, onClose }) {
   const field = useRef(/** @type {any} */ (null));
   const copy = async () => {

@@ -1,4 +1,4 @@
-// Who can sign in, and with which roles.
+// User management.
 import { html, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
 import { t } from '../i18n.js';
@@ -43,7 +43,7 @@ export function UsersPanel({ roles }) {
       text=${t('users.remove.text')} go=${t('access.remove')} act=${remove} onClose=${done} />`}`;
 }
 
-/** Ends all that somebody has, by whatever names. */
+/** Ends all sessions of a user and of the linked accounts. */
 function SignOutDialog({ user, onClose, onDone }) {
   const { submit, busy, error } = useSubmit(async event => {
     const { tokens, disable } = event.target.elements;
@@ -64,7 +64,7 @@ function SignOutDialog({ user, onClose, onDone }) {
   </${Dialog}>`;
 }
 
-/** Who else a user is. The first choice leaves it to the names. */
+/** Links a user to another account of the same person. The default matches accounts by name. */
 const LinkedAccountField = ({ user, names }) => html`<label class="field"><span>${t('users.sameas')}</span>
   <select name="same">
     <option value="" selected=${!user.samePersonAs}>${t('users.sameas.found')}</option>
@@ -72,14 +72,14 @@ const LinkedAccountField = ({ user, names }) => html`<label class="field"><span>
     ${names.filter(name => name !== user.name).map(name => html`<option value=${name} selected=${user.samePersonAs === name}>${name}</option>`)}
   </select></label>`;
 
-/** @param user who is changed; none for a new one @param names of those that are there */
+/** @param user the user to edit; undefined to create one @param names existing usernames */
 function UserDialog({ user, names, roles, onClose, onDone }) {
   const [fresh, setFresh] = useState(!user);
   const namespaces = useNamespaces();
   const { submit, busy, error } = useSubmit(async event => {
     const form = event.target;
     const name = user?.name ?? form.elements.user.value.trim();
-    // the server would take this for a change of that user
+    // the server would treat this as an update of the existing user
     if (!user && names.includes(name)) throw new Error(t('users.taken', { name }));
     await api.putUser(name, {
       roles: selectedRoles(form),

@@ -1,4 +1,4 @@
-// Who the reader is, and who may do what.
+// Authentication and authorization endpoints.
 import { callAsAdmin, call, forgetAdminKey, json, send, TIMEOUT_MS } from './transport.js';
 
 export const me = () => send('GET', '/access/me', { silentMs: TIMEOUT_MS });
@@ -18,16 +18,16 @@ export const removeUser = name => call('DELETE', inAccess('users', name));
 /** @param {string} name @param {{withTokens: boolean, disable: boolean}} more */
 export const signOutUser = (name, more) => call('POST', `${inAccess('users', name)}/sign-out`, json(more));
 export const roles = () => call('GET', '/access/roles');
-/** @param {string} name @param {string[]} rules @param {number} [version] of the role that the reader has seen, 0 for none */
+/** @param {string} name @param {string[]} rules @param {number} [version] expected version of the role; 0 if it must not exist */
 export const putRole = (name, rules, version) => call('PUT', inAccess('roles', name), json({ rules, version }));
 export const removeRole = name => call('DELETE', inAccess('roles', name));
-/** @param {Record<string, string>} only reasons to look at a token; without any, all are told */
+/** @param {Record<string, string>} only filters; if empty, all tokens are returned */
 export const tokens = only => call('GET', `/access/tokens?${new URLSearchParams(only)}`);
 export const createToken = token => call('POST', '/access/tokens', json(token));
 export const revokeToken = id => call('DELETE', inAccess('tokens', id));
-/** Of the reader, or of another. */
+/** Checks a permission of `who`, or of the current user. */
 export const explain = (verb, target, who) =>
   call('GET', `/access/explain?${new URLSearchParams({ verb, target, ...(who ? { who } : {}) })}`);
-/** @param {Record<string, string|number>} filter what is empty or 0 counts for nothing */
+/** @param {Record<string, string|number>} filter empty and zero values are omitted */
 export const audit = filter =>
   call('GET', `/access/audit?${new URLSearchParams(Object.entries(filter).filter(([, value]) => value).map(([name, value]) => [name, String(value)]))}`);

@@ -1,11 +1,11 @@
-// Servers, sessions, znodes.
+// Cluster, session and znode endpoints.
 import { callAsAdmin, call, json, query, TIMEOUT_MS } from './transport.js';
 
 export const cluster = () => call('GET', '/cluster', { silentMs: TIMEOUT_MS });
-/** What has happened, and the figures of the last hours, as this server saw them. */
+/** Recent events, as observed by this server. */
 export const timeline = limit => call('GET', `/cluster/timeline${query({ limit })}`);
 export const metrics = () => call('GET', '/cluster/figures');
-/** Of the list of members that the reader has seen. */
+/** Makes a request conditional on the membership version. */
 const ifMatch = version => ({ 'If-Match': `"${version}"` });
 export const removeMember = (id, version) => callAsAdmin('DELETE', `/cluster/members/${id}`, { headers: ifMatch(version) });
 export const putMember = (id, version, member) => {
@@ -13,7 +13,7 @@ export const putMember = (id, version, member) => {
   return callAsAdmin('PUT', `/cluster/members/${id}`, { headers: { ...headers, ...ifMatch(version) }, body });
 };
 export const transferLeadership = serverId => callAsAdmin('POST', '/cluster/leader', json({ serverId: Number(serverId) }));
-/** Each with the server to which it is connected, whichever that is. */
+/** Lists the sessions of the whole cluster, with their connection details flattened. */
 export async function sessions() {
   const answer = await call('GET', '/sessions');
   return { ...answer, sessions: answer.sessions.map(session => ({ ...session, ...session.connection })) };
@@ -23,10 +23,10 @@ export const endSession = id => callAsAdmin('DELETE', `/sessions/${id}`);
 const at = (path, more = {}) => `/tree${query({ path, ...more })}`;
 export const znode = path => call('GET', at(path));
 export const watches = path => call('GET', `/tree/watches${query({ path })}`);
-/** @param {string} path @param {Uint8Array<ArrayBuffer>} data @param {number} [version] of the data that the reader has seen; none for a new znode */
+/** @param {string} path @param {Uint8Array<ArrayBuffer>} data @param {number} [version] expected data version; omit to create the znode */
 export const writeZnode = (path, data, version) => callAsAdmin('PUT', at(path, { version }), {
   headers: { 'Content-Type': 'application/octet-stream' }, body: data,
 });
-/** With all that lies below it. */
+/** Copies a whole subtree. */
 export const copyZnode = (from, to) => callAsAdmin('POST', '/tree/copy', json({ from, to }));
 export const removeZnode = (path, version, all) => callAsAdmin('DELETE', at(path, { version, ...(all ? { all: 'true' } : {}) }));

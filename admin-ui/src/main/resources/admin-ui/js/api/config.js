@@ -1,4 +1,4 @@
-// Namespaces, keys, their versions.
+// Namespace, key and version endpoints.
 import { toBytes } from '../logic/content.js';
 import { isText } from '../logic/draft.js';
 import { namespacePath } from './urls.js';
@@ -8,7 +8,7 @@ const segments = key => key.split('/').map(encodeURIComponent).join('/');
 const keyPath = (ns, key) => `${namespacePath(ns)}/keys/${segments(key)}`;
 export const draftPath = (ns, key) => `${namespacePath(ns)}/drafts/${segments(key)}`;
 
-/** How the body of a request has a value. @return {Record<string, string>} */
+/** The Content-Type header for a value. @return {Record<string, string>} */
 export const contentTypeHeader = content => ({ 'Content-Type': isText(content) ? 'text/plain; charset=utf-8' : 'application/octet-stream' });
 
 export const namespaces = () => call('GET', '/namespaces');
@@ -20,12 +20,13 @@ export const formats = ns => call('GET', `${namespacePath(ns)}/formats`);
 export const search = (words, limit, signal) => call('GET', `/search${query({ q: words, limit })}`, { signal });
 
 export const value = (ns, key, signal) => call('GET', keyPath(ns, key), { signal });
-/** All values of a namespace, page by page. */
+/** Loads all values of a namespace. */
 export const values = async ns => (await valuesAt(ns)).entries;
 
 /**
- * The same for a moment of the past, and the keys of which nobody can say any more what they were.
- * @param {string} ns @param {string} [at]
+ * Loads all values at a point in time. `unknown` lists the keys whose value at that time is no longer retained.
+ * @param {string} ns
+ * @param {string} [at]
  */
 export async function valuesAt(ns, at) {
   const entries = [];
@@ -38,20 +39,20 @@ export async function valuesAt(ns, at) {
   } while (after);
   return { entries, unknown: /** @type {string[]} */ (page.unknown ?? []) };
 }
-/** Some of them, with no others of the page. */
+/** Loads up to `limit` values after the given key. */
 export const valuesAfter = (ns, { after, limit }) => call('GET', `${namespacePath(ns)}/values${query({ after, limit })}`);
 const editorPath = (ns, key, window) => `${namespacePath(ns)}/editors/${segments(key)}?window=${window}`;
-/** Says that a window has the key open to change it, and hears which people have it open in others. */
+/** Registers this window as an editor of the key and returns the other editors. */
 export const openKey = (ns, key, window, author) => send('PUT', editorPath(ns, key, window), { headers: authorHeaders(author, '') });
 export const closeKey = (ns, key, window) => send('DELETE', editorPath(ns, key, window), { keepalive: true });
 export const history = (ns, key) => call('GET', `${namespacePath(ns)}/history/${segments(key)}`);
 export const revision = (ns, key, version) => call('GET', `${namespacePath(ns)}/history/${segments(key)}?version=${version}`);
 export const deletedKeys = (ns, limit) => call('GET', `${namespacePath(ns)}/deleted?limit=${limit}`);
 
-/** One page of keys, with what is known of each. */
+/** Loads one page of keys with their metadata. */
 export const keyPage = (ns, limit, after) => call('GET', `${namespacePath(ns)}/keys${query({ limit, after })}`);
 
-/** The names of all keys of a namespace, page by page. */
+/** Loads all key names of a namespace. */
 export async function keys(ns, signal) {
   const all = [];
   let after = '';
@@ -63,7 +64,7 @@ export async function keys(ns, signal) {
   return all;
 }
 
-/** @param content text or bytes, as they are */
+/** @param content text or bytes, sent unmodified */
 export const publish = (ns, key, content, version, author, comment) =>
   call('PUT', keyPath(ns, key), { headers: { ...contentTypeHeader(content), ...versionHeaders(version), ...authorHeaders(author, comment) }, body: toBytes(content) });
 

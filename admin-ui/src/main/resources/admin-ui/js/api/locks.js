@@ -1,4 +1,4 @@
-// Locks and elections.
+// Lock and election endpoints.
 import { callAsAdmin, call, json, authorHeaders } from './transport.js';
 
 export const locks = (order, limit, places) => call('GET', `/locks?order=${order}&limit=${limit}&places=${places}`);

@@ -1,4 +1,4 @@
-// What is changed together, first for some, after a review; and whether it has arrived.
+// Release, gray release, draft and delivery endpoints.
 import { toBase64, toBytes } from '../logic/content.js';
 import { ABSENT, isText } from '../logic/draft.js';
 import { namespacePath } from './urls.js';
@@ -8,7 +8,7 @@ import { call, versionHeaders, json, query, authorHeaders } from './transport.js
 /** @typedef {import('../logic/content.js').Content} Content */
 
 /**
- * A change as the body of a request has it.
+ * Converts a value to a change in a release request.
  * @param {string} key
  * @param {Content|null} content null to delete the key
  */
@@ -28,7 +28,7 @@ export const release = (ns, number) => call('GET', `${releasesPath(ns)}/${number
  */
 export const publishRelease = (ns, request, signal) => call('POST', releasesPath(ns), { ...json(request), signal });
 /**
- * Fails if one of the releases would exceed a limit. Changes nothing.
+ * Fails if any of the releases would exceed a limit. Does not modify data.
  * @param {string} ns
  * @param {{key: string, after: Content|null}[][]} parts the changes of each release
  */
@@ -38,13 +38,17 @@ export const preflight = (ns, parts) =>
   }));
 export const undoRelease = (ns, number, request) => call('POST', `${releasesPath(ns)}/${number}/undo`, json(request));
 
-/** @param {string} ns @param {{at: string, versions: Record<string, number>, author: string, comment: string}} request `versions`: of the keys that go back, as the reader has seen them live */
+/**
+ * @param {string} ns
+ * @param {{at: string, versions: Record<string, number>, author: string, comment: string}} request `versions`: the expected current
+ *   version of each key to restore
+ */
 export const restore = (ns, request) => call('POST', `${namespacePath(ns)}/restore`, json(request));
 
 export const delivery = (ns, { zxid, known, waitMs }, signal) =>
   call('GET', `${namespacePath(ns)}/delivery${query({ zxid, known, waitMs })}`, { signal });
 
-/** All who follow something in a namespace. */
+/** Lists the subscribers of a namespace. */
 export const clientsOf = ns => call('GET', `${namespacePath(ns)}/clients`);
 
 const grayPath = (ns, number) => `${namespacePath(ns)}/gray${number ? `/${number}` : ''}`;
@@ -52,10 +56,10 @@ export const grayReleases = ns => call('GET', grayPath(ns));
 export const grayRelease = (ns, number) => call('GET', grayPath(ns, number));
 /** @param {string} ns @param {object} request @param {AbortSignal} [signal] */
 export const startGray = (ns, request, signal) => call('POST', grayPath(ns), { ...json(request), signal });
-/** @param version of the gray release that the reader has seen */
+/** @param version expected version of the gray release */
 export const changeAudience = (ns, number, version, audience) => call('PUT', grayPath(ns, number), json({ ...audience, version }));
 export const abortGray = (ns, number) => call('DELETE', grayPath(ns, number));
-/** @param {{author: string, comment: string, versions: Record<string, number>}} request `versions`: of the keys, as the reader has seen them live */
+/** @param {{author: string, comment: string, versions: Record<string, number>}} request `versions`: the expected current version of each key */
 export const promoteGray = (ns, number, request) => call('POST', `${grayPath(ns, number)}/promote`, json(request));
 
 export const drafts = ns => call('GET', `${namespacePath(ns)}/drafts`);
@@ -63,9 +67,9 @@ export const draft = (ns, key) => call('GET', draftPath(ns, key));
 /**
  * @param {string} ns
  * @param {string} key
- * @param {Content|null} content null to propose that the key is deleted
- * @param {{base: number, over: number, first?: object, author: string, comment: string}} request `over`: the version of the draft that it
- *   replaces, 0 for none; `first`: to whom it goes before all others
+ * @param {Content|null} content null to propose deleting the key
+ * @param {{base: number, over: number, first?: object, author: string, comment: string}} request `over`: version of the draft to replace,
+ *   or 0; `first`: audience of the gray release, if any
  */
 export const saveDraft = (ns, key, content, { base, over, first, author, comment }) =>
   call('PUT', `${draftPath(ns, key)}${query({ base, first: first && JSON.stringify(first), deletion: content ? undefined : 'true' })}`,

@@ -1,4 +1,4 @@
-// Other clusters, which this server asks for the page. The reader has his own rights there.
+// Remote cluster endpoints, proxied by this server. The user's permissions in the remote cluster apply.
 import { clusterPath } from './urls.js';
 import { call, json, send, Problem, remoteTokens } from './transport.js';
 
@@ -6,7 +6,7 @@ export const remoteClusters = () => call('GET', '/clusters');
 export const remoteIdentity = cluster => send('GET', `${clusterPath(cluster)}/me`);
 export const remoteNamespaces = cluster => send('GET', `${clusterPath(cluster)}/namespaces`);
 
-/** @param {string} cluster @param {string} user empty for a token in place of the password @param {string} password */
+/** @param {string} cluster @param {string} user empty if `password` is an access token @param {string} password */
 export async function signInToCluster(cluster, user, password) {
   const at = clusterPath(cluster);
   remoteTokens.delete(at);

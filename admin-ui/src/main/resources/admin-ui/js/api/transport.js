@@ -1,15 +1,15 @@
-// Requests to the server's HTTP API, which /openapi.yaml documents.
+// HTTP transport for the API described in /openapi.yaml.
 import { t } from '../i18n.js';
 import { API_ROOT } from './urls.js';
 
-/** The server names each kind of refusal by a code, which people read in their language; the detail is the server's own. */
+/** Translates the problem type. The detail is the server's untranslated text. */
 function problemMessage({ type = '', title = '', detail = '' }) {
   const key = `problem.${type.split(':').at(-1)}`;
   const kind = t(key);
   return [kind === key ? title : kind, detail].filter(Boolean).join(': ');
 }
 
-/** A refusal by the server: an RFC 9457 problem. */
+/** An error response (RFC 9457 problem details). */
 export class Problem extends Error {
   /** @param {number} status @param {{type?: string, title?: string, detail?: string, keyFile?: string}} body */
   constructor(status, body) {
@@ -19,7 +19,7 @@ export class Problem extends Error {
   }
 }
 
-/** Nobody has answered. Browsers say no more of it than "Failed to fetch". */
+/** The request received no response. Browsers report only "Failed to fetch". */
 export class NetworkError extends Error {}
 
 /**
@@ -27,13 +27,13 @@ export class NetworkError extends Error {}
  * @property {Record<string, string>} [headers]
  * @property {BodyInit} [body]
  * @property {AbortSignal} [signal]
- * @property {number} [silentMs] after which the server counts as not reachable
- * @property {boolean} [keepalive] whether it is sent even if the page is being closed
+ * @property {number} [silentMs] request timeout
+ * @property {boolean} [keepalive] send the request even if the page is closing
  */
 
 const ATTENDED_MS = 60_000;
 let touchedMs = Date.now();
-/** Resolves when somebody does more than look at the page. */
+/** Resolves on the user's first pointer, keyboard or wheel event. */
 export const firstInteraction = new Promise(here => {
   for (const sign of ['pointermove', 'pointerdown', 'keydown', 'wheel']) {
     globalThis.addEventListener?.(sign, () => { touchedMs = Date.now(); here(null); }, { passive: true });
@@ -41,16 +41,16 @@ export const firstInteraction = new Promise(here => {
 });
 
 const AT_WORK_MS = 600_000;
-/** Whether somebody has used the page in the last minutes. */
+/** Whether the user has interacted with the page in the last ten minutes. */
 export const isUserActive = () => Date.now() - touchedMs < AT_WORK_MS;
 
 /**
- * What a page asks by itself does not keep a sign-in alive that nobody uses.
+ * Marks background polling so that it does not extend an idle sign-in.
  * @returns {Record<string, string>}
  */
 const attendance = () => (Date.now() - touchedMs < ATTENDED_MS ? {} : { 'Latchkey-Unattended': 'true' });
 
-/** Of other clusters, by what addresses there begin with. Known to this page alone, until it is closed. */
+/** Access tokens for remote clusters, by URL prefix. Held in memory only. */
 export const remoteTokens = new Map();
 
 /** @param {string} path @return {Record<string, string>} */
@@ -73,7 +73,7 @@ export async function send(method, path, { headers = {}, body, signal, silentMs,
 const SIGN_IN_REQUIRED = 'urn:latchkey:problem:sign-in-required';
 
 /**
- * Waits while the reader has to sign in, and goes on then.
+ * Sends a request. If authentication is required, waits for the user to sign in and retries.
  * @param {string} method
  * @param {string} path
  * @param {Options} options
@@ -92,20 +92,20 @@ export async function call(method, path, options = {}) {
 const KEY_REQUIRED = 'urn:latchkey:problem:admin-key-required';
 
 /**
- * Set by those who can ask the reader. For the administrator's key: told whether the last one was wrong, and in which file of the
- * server's machine it is, if the server says so; gives the next. To sign in: told the method of the request that waits for it.
+ * Credential prompts, installed by the components that show them. `forKey` receives whether the previous admin key was wrong and the key
+ * file's path, if known. `toSignIn` receives the method of the waiting request.
  * @type {{forKey: (wrong: boolean, file?: string) => Promise<string>, toSignIn: (method: string) => Promise<void>}}
  */
 export const authPrompts = {
-  forKey: () => Promise.reject(new Error('nobody can be asked')),
-  toSignIn: () => Promise.reject(new Error('nobody can be asked')),
+  forKey: () => Promise.reject(new Error('no credential prompt is installed')),
+  toSignIn: () => Promise.reject(new Error('no credential prompt is installed')),
 };
 
-/** Known to this page alone, until it is closed: what a browser stores, others find. */
+/** Held in memory only, because browser storage can be read by other users of the machine. */
 let adminKey = '';
 
 /**
- * Takes something away from others. Servers may want the administrator's key for that.
+ * Sends an administrative request, and prompts for the admin key if the server requires it.
  * @param {string} method
  * @param {string} path
  * @param {Options} options
@@ -124,28 +124,28 @@ export async function callAsAdmin(method, path, { headers = {}, body } = {}) {
   const wrong = adminKey !== '';
   adminKey = '';
   const given = await authPrompts.forKey(wrong, keyFile);
-  adminKey = given.trim().replace(/[^ -~]/g, '?'); // no key has others, and browsers refuse to send them
+  adminKey = given.trim().replace(/[^ -~]/g, '?'); // keys are ASCII, and browsers reject other characters in headers
   return callAsAdmin(method, path, { headers, body });
 }
 
-/** From then on the cookie says who the reader is, and no key. */
+/** Called after sign-in, when the session cookie replaces the admin key. */
 export const forgetAdminKey = () => { adminKey = ''; };
 
-/** A server that is silent for so long counts as not reachable. */
+/** Timeout after which the server is considered unreachable. */
 export const TIMEOUT_MS = 10_000;
 
 export const json = body => ({ headers: { 'Content-Type': 'application/json' }, body: JSON.stringify(body) });
 
-/** HTTP headers hold ASCII only: words of people travel percent-encoded as UTF-8. */
+/** Header values must be ASCII, so the author and comment are percent-encoded UTF-8. */
 export const authorHeaders = (author, comment) => ({
   'Latchkey-Author': encodeURIComponent(author),
   'Latchkey-Comment': encodeURIComponent(comment),
 });
 
-/** What the write is conditional on: a version, or 0 for "it does not exist yet". @return {Record<string, string>} */
+/** Precondition headers for a write: the expected version, or 0 if the resource must not exist. @return {Record<string, string>} */
 export const versionHeaders = version => (version > 0 ? { 'If-Match': `"${version}"` } : { 'If-None-Match': '*' });
 
-/** Parameters that have a value. @param {Record<string, string|number|undefined>} given */
+/** Builds a query string, omitting undefined and empty parameters. @param {Record<string, string|number|undefined>} given */
 export const query = given => {
   const all = Object.entries(given).filter(([, value]) => value !== undefined && value !== '').map(([name, value]) => [name, String(value)]);
   return all.length ? `?${new URLSearchParams(all)}` : '';

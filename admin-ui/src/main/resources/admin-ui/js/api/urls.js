@@ -1,16 +1,16 @@
-// Where the API is. Workers know it too, and nothing else of this page.
+// API URLs. The shared worker imports this module, so it must not depend on the DOM.
 
-// This file is at as-of-VERSION/js/api. A proxy may serve all of it below a path of its own.
+// This file is served from as-of-VERSION/js/api. The URL is relative because a proxy may add a path prefix.
 export const API_ROOT = new URL('../../../api/v1', import.meta.url).href;
 
-/** @param {string} cluster another one */
+/** @param {string} cluster name of a remote cluster */
 export const clusterPath = cluster => `/clusters/${encodeURIComponent(cluster)}`;
 
-/** That of another cluster is called CLUSTER/NAMESPACE: no namespace has a slash in its name. @param {string} ns */
+/** A remote namespace is named CLUSTER/NAMESPACE; namespace names cannot contain a slash. @param {string} ns */
 export function namespacePath(ns) {
   const [name, cluster] = ns.split('/').reverse();
   return `${cluster ? clusterPath(cluster) : ''}/namespaces/${encodeURIComponent(name)}`;
 }
 
-/** The changes of a namespace as they happen; the browser resumes the stream where it broke off. @param {string} ns */
+/** Opens the change stream of a namespace. The browser resumes it after a disconnect. @param {string} ns */
 export const openEventStream = ns => new EventSource(`${API_ROOT}${namespacePath(ns)}/events`);

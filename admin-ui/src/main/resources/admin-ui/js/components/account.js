@@ -1,4 +1,4 @@
-// Who is signed in, his password, and the way out.
+// Account dialog: current user, password change and sign-out.
 import { html, useState } from '../../vendor/ui.js';
 import { changePassword, me, signOut } from '../identity.js';
 import { t } from '../i18n.js';
@@ -17,7 +17,7 @@ export function Account() {
     ${open && html`<${AccountDialog} name=${name} onClose=${() => setOpen(false)} />`}`;
 }
 
-/** Signs out, unless unsaved work is to stay. */
+/** Signs out, after confirmation if there are unsaved edits. */
 export async function confirmSignOut() {
   if (unsavedWork.guard && !unsavedWork.guard()) return;
   unsavedWork.guard = null;

@@ -1,4 +1,4 @@
-// Asking for the administrator's key, when a server wants it for what the reader is about to do.
+// Prompts for the admin key when an operation requires it.
 import { html, signal } from '../../vendor/ui.js';
 import { authPrompts } from '../api.js';
 import { t } from '../i18n.js';
@@ -12,16 +12,16 @@ authPrompts.forKey = (wrong, file) => new Promise((answer, refuse) => {
   question.value = { id: ++questions, wrong, file, answer, refuse };
 });
 
-/** The question, as long as there is one; it may stand above the dialog of the operation that waits for it. */
+/** Renders the pending prompt, if any. It may overlay the dialog of the waiting operation. */
 export function AdminKeyPrompt() {
   const asked = question.value;
   return asked && html`<${AdminKeyDialog} key=${asked.id} asked=${asked} />`;
 }
 
-/** The form closes the dialog itself, so that the focus goes back to where it was. */
+/** Uses `method="dialog"` so that closing restores the previous focus. */
 function AdminKeyDialog({ asked }) {
   const close = () => {
-    asked.refuse(new Error(t('admin.none'))); // without effect after an answer
+    asked.refuse(new Error(t('admin.none'))); // no-op if already resolved
     if (question.value === asked) question.value = null;
   };
   return html`<${Dialog} small title=${t('admin.title')} onClose=${close}>

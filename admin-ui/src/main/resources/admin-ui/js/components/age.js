@@ -6,9 +6,9 @@ setInterval(() => { if (!document.hidden) clock.value = Date.now(); }, 1000);
 addEventListener('visibilitychange', () => { clock.value = Date.now(); });
 
 /**
- * How long ago a moment was, counting on.
- * @param ms by the server's clock
- * @param now the server's clock when it answered, and `at` the reader's then: his may be wrong
+ * A relative time that updates every second.
+ * @param ms timestamp on the server's clock
+ * @param now server time of the response; with `at`, the browser time of the response, it compensates for clock skew
  */
 export function Age({ ms, now, at }) {
   const present = now ? now + Math.max(0, clock.value - at) : clock.value;

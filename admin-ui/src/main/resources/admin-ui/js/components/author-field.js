@@ -3,7 +3,7 @@ import { me } from '../identity.js';
 import { t } from '../i18n.js';
 import { author, setAuthor } from '../state.js';
 
-/** In whose name a change is made. The server knows who has signed in; all others say it themselves. */
+/** The author of a change: the signed-in user, or a text field if authentication is disabled. */
 export function AuthorField() {
   const name = me.value?.name;
   return html`<label class="field"><span>${t('sign.author')}</span>

@@ -1,13 +1,13 @@
-// Figures over time, drawn by uPlot, which is loaded when it is first needed.
+// Time-series chart. uPlot is loaded on first use.
 import { html, useEffect, useRef, useState } from '../../vendor/ui.js';
 import { formatRecent, formatMinute, formatNumber } from '../i18n.js';
 
 const HEIGHT_PX = 110;
-/** A hand that trembles chooses nothing. */
+/** Shorter drags are treated as accidental. */
 const DRAG_MIN_PX = 5;
 const size = host => ({ width: host.clientWidth, height: HEIGHT_PX });
 
-/** @param latest always has what is shown now, and who is told of what the reader does */
+/** @param latest ref to the current data and callbacks */
 function draw(uPlot, host, latest) {
   const style = getComputedStyle(host);
   const quiet = { stroke: style.getPropertyValue('color'), grid: { width: 0.3 }, ticks: { width: 0.3 }, font: `11px ${style.getPropertyValue('font-family')}` };
@@ -19,7 +19,7 @@ function draw(uPlot, host, latest) {
   };
   return new uPlot({
     ...size(host), legend: { show: false },
-    // charts with the same times show where the mouse is in all of them
+    // synchronize the cursor across charts
     cursor: { y: false, drag: { x: true, y: false, setScale: false }, sync: { key: 'time' }, bind: { dblclick: () => () => latest.current.onWhole?.() } },
     hooks: { setSelect: [select], setCursor: [u => latest.current.onAt(u.cursor.idx ?? null)] },
     scales: { x: { range: () => [latest.current.span.from / 1000, latest.current.span.to / 1000] }, y: { range: (_, low, high) => [0, Math.max(1, high * 1.1)] } },
@@ -29,20 +29,23 @@ function draw(uPlot, host, latest) {
 }
 
 /**
- * @param times in s since 1970 @param values as many; null where nothing is known @param span what is shown of them
- * @param onSpan told what the reader chose by dragging, in ms @param onWhole told that he wants all again
+ * @param times epoch seconds
+ * @param values one per time; null if unknown
+ * @param span visible range
+ * @param onSpan called with the dragged range, in milliseconds
+ * @param onWhole called to reset the zoom
  */
 export function Chart({ title, times, values, span, onSpan, onWhole }) {
   const host = useRef(/** @type {any} */ (null));
   const chart = useRef(/** @type {any} */ (null));
-  /** Where the mouse is. */
+  /** Index of the sample under the cursor. */
   const [at, setAt] = useState(/** @type {number|null} */ (null));
   const latest = useRef(/** @type {any} */ (null));
   latest.current = { data: [times, values], span, onSpan, onWhole, onAt: setAt };
   useEffect(() => {
     const fit = new ResizeObserver(() => host.current && chart.current?.setSize(size(host.current)));
     import('../../vendor/chart.js').then(({ uPlot }) => {
-      if (!host.current) return; // the reader has left the page
+      if (!host.current) return; // unmounted while loading
       chart.current = draw(uPlot, host.current, latest);
       fit.observe(host.current);
     });
@@ -50,10 +53,10 @@ export function Chart({ title, times, values, span, onSpan, onWhole }) {
   }, []);
   useEffect(() => chart.current?.setData(latest.current.data), [times.at(-1), values, span.from, span.to]);
   const isShown = (/** @type {number} */ i) => times[i] * 1000 >= span.from && times[i] * 1000 <= span.to;
-  // where nothing is known, the chart takes the mouse for one at the nearest figure
+  // in a gap, uPlot reports the nearest sample, which may be out of range
   const pointed = at !== null && isShown(at) && values[at] !== undefined && values[at] !== null ? at : null;
-  const told = pointed === null ? values.findLast((value, i) => value !== null && isShown(i)) : values[pointed];
+  const shown = pointed === null ? values.findLast((value, i) => value !== null && isShown(i)) : values[pointed];
   return html`<section class="panel"><div class="heading"><h2>${title}</h2>
-      ${told !== undefined && html`<span>${pointed !== null && html`<span class="quiet">${formatRecent(times[pointed] * 1000)} </span>`}<strong class="num">${formatNumber(Math.round(told))}</strong></span>`}</div>
+      ${shown !== undefined && html`<span>${pointed !== null && html`<span class="quiet">${formatRecent(times[pointed] * 1000)} </span>`}<strong class="num">${formatNumber(Math.round(shown))}</strong></span>`}</div>
     <div class="chart quiet" ref=${host} role="img" aria-label=${title}></div></section>`;
 }

@@ -1,10 +1,10 @@
-// A question before something that others may notice; the server's own words if it refuses.
+// Confirmation dialog that displays the server's error if the action fails.
 import { html } from '../../vendor/ui.js';
 import { t } from '../i18n.js';
 import { useSubmit } from '../hooks/requests.js';
 import { Dialog } from './dialog.js';
 
-/** @param go what the button says @param act does it @param onDone told afterwards, in place of `onClose` */
+/** @param go button label @param act performs the action @param onDone called on success instead of `onClose` */
 export function ConfirmDialog({ title, text, go, danger, act, onClose, onDone = onClose }) {
   const { submit, busy, error } = useSubmit(act, onDone);
   return html`<${Dialog} small title=${title} onClose=${onClose}>

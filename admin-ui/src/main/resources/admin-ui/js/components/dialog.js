@@ -1,8 +1,8 @@
 import { html, useEffect, useRef } from '../../vendor/ui.js';
 
 /**
- * Where somebody begins to type: the first field that is empty, of those with which he signs if there are any. If all are filled, the
- * last, chosen as a whole so that his words take the place of ours; never his name, which is remembered.
+ * Selects the field to focus: the first empty one, preferring the author and comment fields. If both are filled, the comment is selected
+ * so that typing replaces the suggested text and not the remembered author.
  * @param {HTMLElement} dialog
  */
 function initialFocus(dialog) {
@@ -14,12 +14,12 @@ function initialFocus(dialog) {
   return fields.at(-1);
 }
 
-/** Gives the focus back to who had it, once the dialog has left the page and nothing else has taken it. @param {any} element */
+/** Restores the previous focus after the dialog is removed, unless another element has taken it. @param {any} element */
 const restoreFocus = element => setTimeout(() => {
   if (document.activeElement === document.body && !document.querySelector('dialog[open]')) element?.focus();
 });
 
-/** A modal dialog that is open while it is in the page; Escape closes it. */
+/** A modal dialog that is open while mounted. Escape closes it. */
 export function Dialog({ title, small, onClose, children }) {
   const dialog = useRef(/** @type {any} */ (null));
   useEffect(() => {

@@ -1,4 +1,4 @@
-// Values as files of the reader: any bytes, text or not.
+// Download and upload of text and binary values.
 import { html, useRef } from '../../vendor/ui.js';
 import { t } from '../i18n.js';
 import { fromBytes, toBytes } from '../logic/content.js';
@@ -23,7 +23,7 @@ export function Upload({ onContent }) {
   const input = useRef(/** @type {any} */ (null));
   const read = async () => {
     const [file] = input.current.files;
-    input.current.value = ''; // so that the same file can be chosen again
+    input.current.value = ''; // allows selecting the same file again
     if (file) onContent(fromBytes(new Uint8Array(await file.arrayBuffer())));
   };
   return html`<input type="file" hidden ref=${input} onChange=${read} />

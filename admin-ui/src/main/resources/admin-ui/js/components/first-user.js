@@ -1,4 +1,4 @@
-// From a server that anybody changes to one that knows its users.
+// Creates the first user, which enables authentication.
 import { html, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
 import { me, signIn } from '../identity.js';
@@ -8,7 +8,7 @@ import { useSubmit } from '../hooks/requests.js';
 import { Dialog } from './dialog.js';
 import { NewPasswordFields, confirmedPassword } from './password-fields.js';
 
-/** An offer, as long as there are no users. */
+/** Shown while no users exist. */
 export function FirstUserBanner() {
   const [open, setOpen] = useState(false);
   if (!me.value || me.value.signInRequired) return null;

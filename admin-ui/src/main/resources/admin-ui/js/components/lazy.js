@@ -1,22 +1,22 @@
-// Parts of a page that are fetched when they are first shown.
+// Components that are loaded on first render.
 import { html, useEffect, useState } from '../../vendor/ui.js';
 import { toast } from '../state.js';
 import { Skeleton } from './skeleton.js';
 
 /**
- * @param {() => Promise<any>} load gives the component
- * @param {() => any} Meanwhile is shown until then
+ * @param {() => Promise<any>} load resolves to the component
+ * @param {() => any} Placeholder rendered while loading
  */
-export function lazy(load, Meanwhile = Skeleton) {
+export function lazy(load, Placeholder = Skeleton) {
   let known = null;
   return function Later(props) {
     const [Part, setPart] = useState(() => known);
     useEffect(() => {
       if (!Part) load().then(found => { known = found; setPart(() => found); }, e => toast(e.message, 'bad'));
     }, []);
-    return Part ? html`<${Part} ...${props} />` : html`<${Meanwhile} />`;
+    return Part ? html`<${Part} ...${props} />` : html`<${Placeholder} />`;
   };
 }
 
-/** For dialogs: nothing stands where they will open. */
+/** Placeholder for lazily loaded dialogs. */
 export const NoPlaceholder = () => null;

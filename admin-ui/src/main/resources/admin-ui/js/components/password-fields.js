@@ -1,7 +1,7 @@
 import { html } from '../../vendor/ui.js';
 import { t } from '../i18n.js';
 
-/** A new password, typed twice. It lives in these fields alone. */
+/** New password and confirmation. The values are not copied to component state. */
 export const NewPasswordFields = () => html`
   <label class="field"><span>${t('password.new')}</span>
     <input name="password" type="password" required minlength="8" maxlength="1000" autocomplete="new-password" /></label>

@@ -1,10 +1,10 @@
-// A button that opens a sheet below itself: a menu of actions, or some fields.
+// A button that opens a menu or a small form.
 import { html, useEffect, useRef, useState } from '../../vendor/ui.js';
 import { Icon } from './icon.js';
 
 /**
- * @param icon,label,text what is on the button; `label` is for those who can't see the icon
- * @param items a menu: {name, icon, act, danger, disabled}; or `children`, which stay open until the reader leaves them
+ * @param icon,label,text button content; `label` is the accessible name
+ * @param items menu items {name, icon, act, danger, disabled}; otherwise `children` are shown until dismissed
  */
 export function Popup({ id, icon, label, text, items, children }) {
   const [open, setOpen] = useState(false);
@@ -12,9 +12,9 @@ export function Popup({ id, icon, label, text, items, children }) {
   useEffect(() => {
     if (!open) return undefined;
     const sheet = box.current.querySelector('.sheet');
-    // near the left side of the window it opens to the right
+    // open to the right near the window's left edge
     if (sheet.getBoundingClientRect().left < 0) Object.assign(sheet.style, { left: 0, right: 'auto' });
-    // what the page itself gives the focus to is no reason
+    // ignore programmatic focus changes
     const away = event => { if (!box.current?.contains(event.target) && (event.type !== 'keyup' || event.key === 'Tab')) setOpen(false); };
     for (const sign of ['pointerdown', 'keyup']) document.addEventListener(sign, away);
     if (items) box.current.querySelector('[role=menuitem]:not(:disabled)')?.focus();

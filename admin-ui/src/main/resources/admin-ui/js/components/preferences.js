@@ -2,7 +2,7 @@ import { html } from '../../vendor/ui.js';
 import { language, languages, setLanguage, t } from '../i18n.js';
 import { theme, setTheme } from '../state.js';
 
-/** Language and colours. */
+/** Language and theme selectors. */
 export function Preferences() {
   return html`
     <label class="field"><span>${t('language')}</span><select name="language" value=${language.value} onChange=${e => setLanguage(e.target.value)}>

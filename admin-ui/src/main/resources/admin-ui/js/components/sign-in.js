@@ -1,4 +1,4 @@
-// The sign-in page. It stands in front of the page that the reader wants, or was at work on, and leaves it as it is.
+// The sign-in page. It overlays the current page, which keeps its state.
 import { html, useEffect, useRef, useState } from '../../vendor/ui.js';
 import { isUserActive } from '../api.js';
 import { me, signInNeeded, ssoAvailable, signIn } from '../identity.js';
@@ -9,7 +9,7 @@ import { useSubmit } from '../hooks/requests.js';
 import { Preferences } from './preferences.js';
 import { Download } from './file-buttons.js';
 
-/** Who can't sign in again, since his user was removed, still gets what he wrote. Who comes much later may be somebody else. */
+/** Lets a user who can no longer sign in download unsaved edits. Hidden after inactivity, because a different person may be present. */
 function Unsaved() {
   const [unsaved] = useState(() => (isUserActive() ? unsavedWork.unsaved : null));
   return unsaved && html`<p class="row" id="unsaved"><span>${t('signin.unsaved', { name: unsaved.name })}</span>
@@ -18,7 +18,7 @@ function Unsaved() {
 
 export const SignIn = () => signInNeeded.value && html`<${SignInDialog} />`;
 
-/** A modal dialog as large as the window: others that are open stay open behind it. */
+/** A full-screen modal dialog, so that other open dialogs stay open behind it. */
 function SignInDialog() {
   const dialog = useRef(/** @type {any} */ (null));
   const { submit, busy, error } = useSubmit(event => {
@@ -30,7 +30,7 @@ function SignInDialog() {
     const shown = dialog.current;
     shown.showModal();
     shown.querySelector(last ? '[name=password]' : '[name=user]').focus();
-    return () => shown.close(); // gives the focus back
+    return () => shown.close(); // restores the previous focus
   }, []);
   const stay = () => dialog.current?.isConnected && dialog.current.showModal();
   const refusal = error && signInErrorKey(error);

@@ -1,14 +1,14 @@
-// Tabs whose choice is a part of the address.
+// Tabs whose selection is stored in the URL.
 import { html } from '../../vendor/ui.js';
 import { route, setQuery } from '../state.js';
 
 /**
- * The tab that the address names, or the first.
+ * Returns the tab specified by the URL, or the first.
  * @param {string[]} names
  */
 export const currentTab = names => names.find(name => name === route.value.query.get('tab')) ?? names[0];
 
-/** @param tabs each with name, text, and perhaps a count @param children what stands behind them */
+/** @param tabs each with a name, a text and an optional count @param children rendered after the tabs */
 export function Tabs({ tabs, shown, children }) {
   const onKeyDown = event => {
     const step = { ArrowRight: 1, ArrowLeft: -1 }[event.key];

@@ -1,4 +1,4 @@
-// Two versions of a value side by side; of bytes that are no text, how many there are.
+// Side-by-side diff of two values. Binary values show their size.
 import { html, useEffect, useRef, useState } from '../../vendor/ui.js';
 import { formatNumber, t } from '../i18n.js';
 import { toBytes } from '../logic/content.js';
@@ -15,7 +15,7 @@ export function BinaryValue({ name, content }) {
     <${Download} name=${name} content=${content} /></p>`;
 }
 
-/** @param before,after contents; @param labels what each is */
+/** @param before,after the values to compare @param labels column headings */
 export function ValueDiff({ name, before, after, labels }) {
   const view = useRef(/** @type {any} */ (null));
   const [below, setBelow] = useState(0);

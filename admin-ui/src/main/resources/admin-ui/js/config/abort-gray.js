@@ -9,6 +9,6 @@ export async function abortGrayRelease(ns, number) {
   toast(t('gray.aborted'));
 }
 
-/** Asks before all have again what is published. */
+/** Confirms aborting a gray release. */
 export const AbortGrayDialog = ({ ns, number, onClose, onDone = onClose }) => html`<${ConfirmDialog} danger title=${t('gray.abort.title', { n: number })} text=${t('gray.abort.text')}
   go=${t('gray.abort')} act=${() => abortGrayRelease(ns, number)} onClose=${onClose} onDone=${onDone} />`;

@@ -1,4 +1,4 @@
-// To whom a change goes: to all applications, or to some first.
+// Selects the recipients of a change: all instances, or a gray release audience.
 import { html, useEffect, useRef, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
 import { formatNumber, t } from '../i18n.js';
@@ -8,12 +8,11 @@ import { naturalSortKey } from '../logic/keys.js';
 import { givenName } from '../logic/instance-names.js';
 import { usePolled } from '../hooks/requests.js';
 
-/** After the last letter that somebody types. */
 const DEBOUNCE_MS = 250;
 
 const POLL_S = 5;
 
-/** The clients that are connected now and follow one of these keys; null until the server has said it. @param {string[]} keys */
+/** Returns the connected subscribers of any of the keys, or null while loading. @param {string[]} keys */
 export function useSubscribers(ns, keys) {
   const { answer } = usePolled(() => api.clientsOf(ns), POLL_S, [ns]);
   return answer && subscribersOf(/** @type {(import('../logic/delivery.js').Client & {prefix: string})[]} */ (answer.clients), keys)
@@ -21,7 +20,7 @@ export function useSubscribers(ns, keys) {
 }
 
 /**
- * Those of them whom a part of the applications has; null until the server has said it.
+ * Asks the server which instances match an audience, using a dry run.
  * @param {import('../logic/audience.js').Audience} audience
  * @param {string[]} keys
  */
@@ -29,7 +28,7 @@ export function useMatching(ns, audience, keys) {
   const question = JSON.stringify([ns, audience, keys]);
   const [state, setState] = useState(/** @type {{of: string, answer?: any, error?: Error}|null} */ (null));
   useEffect(() => {
-    if (isEverybody(audience) || !audience.percent) return undefined; // there is nothing to ask
+    if (isEverybody(audience) || !audience.percent) return undefined; // the result is known without a request
     const stop = new AbortController();
     const request = { ...audience, changes: keys.map(key => ({ key, delete: true })), dryRun: true };
     const timer = setTimeout(() => api.startGray(ns, request, stop.signal).then(
@@ -41,13 +40,16 @@ export function useMatching(ns, audience, keys) {
   return { answer, error };
 }
 
-/** One connection of an instance. */
+/** Identifies one subscription of an instance. */
 const idOf = ({ instance, address, prefix }) => `${instance} ${address} ${prefix}`;
 
 const Checkbox = ({ label, checked, some = false, onChange, children }) => html`<label class="choice"><input type="checkbox" aria-label=${label} checked=${checked}
   ref=${element => { if (element) element.indeterminate = some && !checked; }} onChange=${onChange} />${children}</label>`;
 
-/** All who are connected, by application, with ticks at those who get it. @param {{clients: any[], has: (client: any) => boolean, onChoose: (some: any[], on: boolean) => void}} props */
+/**
+ * Checkboxes for the connected instances, grouped by application.
+ * @param {{clients: any[], has: (client: any) => boolean, onChoose: (some: any[], on: boolean) => void}} props
+ */
 function Instances({ clients, has, onChoose }) {
   const sorted = [...clients].sort((a, b) => (naturalSortKey(a.instance) < naturalSortKey(b.instance) ? -1 : 1));
   const applications = [...new Set(sorted.map(client => client.application))].sort();
@@ -60,7 +62,7 @@ function Instances({ clients, has, onChoose }) {
   })}</div>`;
 }
 
-/** The fields of a rule. @param {{choice: import('../logic/audience.js').Choice, clients: any[], onChange: (choice: any) => void}} props */
+/** Fields of a targeting rule. @param {{choice: import('../logic/audience.js').Choice, clients: any[], onChange: (choice: any) => void}} props */
 function Rule({ choice, clients, onChange }) {
   const set = part => onChange({ ...choice, ...part });
   const said = describeAudience(audienceOf(choice));
@@ -76,17 +78,21 @@ function Rule({ choice, clients, onChange }) {
   </div></details>`;
 }
 
-/** Who gets it, chosen one by one or by a rule: the ticks are always those for whom the rule is. @param choice as it is now @param clients all who could get the change */
+/**
+ * Selects instances individually or by rule. The checkboxes always reflect the rule.
+ * @param choice current selection
+ * @param clients all subscribers
+ */
 export function GrayTargets({ ns, keys, choice, clients, onChange }) {
   const { answer, error } = useMatching(ns, audienceOf(choice), keys);
-  /** Those who come or go with the ones that somebody has meant, since no rule tells them apart. */
+  /** Instances that a rule cannot distinguish from the selected ones. */
   const [others, setOthers] = useState(/** @type {any[]} */ ([]));
   const all = isEverybody(audienceOf(choice));
-  // until the answer is there the ticks stay as they were
+  // keep the previous checkboxes until the response arrives
   const known = useRef(new Set());
   if (answer) known.current = new Set(answer.clients.map(idOf));
   const has = client => all || (!isNobody(choice) && known.current.has(idOf(client)));
-  /** Whoever ticks somebody means him, and not those whom a percentage has chosen by chance. */
+  /** Selecting an instance replaces a percentage-based selection. */
   const choose = (some, on) => {
     const meant = withTwins(some, clients);
     const chosen = clients.filter(client => (meant.includes(client) ? on : has(client) && !(on && choice.percent)));
@@ -107,7 +113,7 @@ export function GrayTargets({ ns, keys, choice, clients, onChange }) {
   </div>`;
 }
 
-/** To all, or to some: the choice, and the fields if it is the second. @param some null for all */
+/** Chooses between all instances and a gray release. @param some null for all instances */
 export function AudiencePicker({ ns, keys, some, onChange }) {
   const followers = useSubscribers(ns, keys);
   const all = followers ? ` (${formatNumber(followers.length)})` : '';

@@ -2,7 +2,6 @@ import { html } from '../../vendor/ui.js';
 import { t } from '../i18n.js';
 import { AuthorField } from '../components/author-field.js';
 
-/** The fields with which a change is signed. */
 export const AuthorCommentFields = ({ comment, onComment, required }) => html`<div class="signature">
   <${AuthorField} />
   <label class="field"><span>${t('sign.comment')}</span>

@@ -1,4 +1,4 @@
-// Who wrote which line, and when.
+// Blame view: the author and time of each line.
 import { html, useEffect, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
 import { t } from '../i18n.js';
@@ -7,12 +7,12 @@ import { isText } from '../logic/draft.js';
 import { Age } from '../components/age.js';
 import { Skeleton } from '../components/skeleton.js';
 
-/** Versions that are read for it; lines that are older count as written with the oldest. */
+/** Maximum number of versions to load. Older lines are attributed to the oldest loaded version. */
 const READ_MAX = 50;
 
-/** @param revisions newest first; the newest is the one whose lines are shown */
+/** @param revisions newest first; the lines of the newest are shown */
 export function Blame({ ns, name, revisions }) {
-  const [told, setTold] = useState(/** @type {{version: number, line: string}[]|null} */ (null));
+  const [attributed, setAttributed] = useState(/** @type {{version: number, line: string}[]|null} */ (null));
   const [error, setError] = useState(/** @type {Error|null} */ (null));
   useEffect(() => {
     let gone = false;
@@ -23,16 +23,16 @@ export function Blame({ ns, name, revisions }) {
         const revision = await api.revision(ns, name, version);
         texts.push({ version, text: revision.value !== null && isText(revision) ? revision.value : '' });
       }
-      if (!gone) setTold(blame(texts));
+      if (!gone) setAttributed(blame(texts));
     };
     read().catch(e => gone || setError(e));
     return () => { gone = true; };
   }, [revisions[0].version]);
   if (error) return html`<div class="banner bad" role="alert">${error.message}</div>`;
-  if (!told) return html`<${Skeleton} />`;
+  if (!attributed) return html`<${Skeleton} />`;
   const by = new Map(revisions.map(revision => [revision.version, revision]));
-  return html`<div class="blame" tabindex="0" role="group" aria-label=${t('history.lines')}><table><tbody>${told.map(({ version, line }, i) => {
-    const first = i === 0 || told[i - 1].version !== version;
+  return html`<div class="blame" tabindex="0" role="group" aria-label=${t('history.lines')}><table><tbody>${attributed.map(({ version, line }, i) => {
+    const first = i === 0 || attributed[i - 1].version !== version;
     const revision = by.get(version);
     return html`<tr class=${first ? 'first' : ''} title=${revision?.comment}><td class="quiet">${first && html`${version} ${revision?.author}`}</td>
       <td class="quiet">${first && revision && html`<${Age} ms=${revision.timeMs} />`}</td><td class="num quiet">${i + 1}</td><td>${line.replace(/\r?\n$/, '')}</td></tr>`;

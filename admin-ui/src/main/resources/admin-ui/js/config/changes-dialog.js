@@ -1,4 +1,4 @@
-// The last look before a namespace gets values that are somewhere else already: in another namespace, or in its own past.
+// Confirms changes to several keys, such as a promotion or a point-in-time restore.
 import { html, useRef, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
 import { formatNumber, t } from '../i18n.js';
@@ -15,31 +15,31 @@ import { AuthorCommentFields } from './author-comment-fields.js';
 
 /** @typedef {import('../logic/plan.js').Step} Step */
 
-/** Makes a draft of each. After a failure it goes on with the others. */
+/** Saves each step as a draft. A retry skips the drafts that were already saved. */
 function useSaveDrafts() {
   const saved = useRef(/** @type {WeakSet<Step>} */ (new WeakSet()));
   return async (/** @type {string} */ ns, /** @type {{author: string, comment: string}} */ signed, /** @type {Step[]} */ steps) => {
     for (const step of steps.filter(one => !saved.current.has(one))) {
-      await api.saveDraft(ns, step.key, step.after, { base: step.before?.version ?? 0, over: 0, ...signed }); // no draft of others is replaced
+      await api.saveDraft(ns, step.key, step.after, { base: step.before?.version ?? 0, over: 0, ...signed }); // version 0 never replaces an existing draft
       saved.current.add(step);
     }
   };
 }
 
 /**
- * What becomes of each key replaces the version that is shown. Where others were faster nothing is changed, and theirs is shown.
- * @param {{to: string, title: string, steps: Step[], why: string, send?: Parameters<typeof usePublishSteps>[0], onClose: () => void, onDone: () => void}} props
- *   `why`: what the reader may say of it; `send`: how it is published
+ * Each change is conditional on the displayed version. After a conflict, nothing is published and the concurrent values are shown.
+ * @param {{to: string, title: string, steps: Step[], why: string, send?: Parameters<typeof usePublishSteps>[0], onClose: () => void,
+ *   onDone: () => void}} props `why`: suggested comment; `send`: publishes the steps
  */
 export function ChangesDialog({ to, title, steps: wanted, why, send, onClose, onDone }) {
   const [steps, setSteps] = useState(wanted);
-  /** Who was faster, with one of his keys. */
+  /** The first conflicting key and the authors of the concurrent changes. */
   const [late, setLate] = useState({ key: '', authors: '' });
   const [comment, setComment] = useState(why);
   const review = Boolean(namespaceOf(to)?.review);
   const publish = usePublishSteps(send);
   const propose = useSaveDrafts();
-  /** Whether the button beside the one for Enter was pressed. */
+  /** Whether "Save as draft" submitted the form. */
   const asDraft = useRef(false);
 
   const lookAgain = async keys => {

@@ -1,4 +1,4 @@
-// Namespaces side by side, as test, staging and production: what differs, and a way to take it over.
+// Compares namespaces, such as test, staging and production, and promotes values between them.
 import { html, useEffect, useMemo, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
 import { formatNumber, t } from '../i18n.js';
@@ -22,15 +22,19 @@ import { remoteClusters, colorOf, NamespaceLink, namespaces, namespaceUrl } from
 const ChangesDialog = lazy(() => import('./changes-dialog.js').then(m => m.ChangesDialog), NoPlaceholder);
 
 /** @typedef {import('../logic/comparison.js').Row} Row */
-/** Values on their way from one side to another. @typedef {{from: number, to: number, rows: Row[]}} Way */
+/** Rows to copy from one column to another. @typedef {{from: number, to: number, rows: Row[]}} Way */
 
 const PAGE = 100;
 const POLL_S = 5;
 
-/** Namespaces come with their first key. */
+/** A namespace does not exist until its first key is published. */
 const orNothing = nothing => e => { if (e.status === 404) return nothing; throw e; };
 
-/** The keys of all, read anew after each release; and why they can't be read. @param {string[]} names @return {{rows: Row[]|null, error: Error|null, refresh: () => void}} */
+/**
+ * Loads the values of all namespaces, and reloads them after each release.
+ * @param {string[]} names
+ * @return {{rows: Row[]|null, error: Error|null, refresh: () => void}}
+ */
 function useComparison(names) {
   const newest = async name => (await api.releases(name, 1).catch(orNothing({ releases: [] }))).releases[0]?.number ?? 0;
   const of = names.join('/');
@@ -47,7 +51,10 @@ function useComparison(names) {
   return state.of === of ? { ...state, refresh } : { rows: null, error, refresh };
 }
 
-/** What can be shown alone; the first stands for all that differs, `not-1` for what the second side lacks. @return {Record<string, (row: Row) => boolean>} */
+/**
+ * Row filters. The empty name selects all differences; `not-1` selects keys missing from the second namespace.
+ * @return {Record<string, (row: Row) => boolean>}
+ */
 const kindsOf = names => ({
   '': row => row.differs,
   changed: row => row.differs && row.entries.every(Boolean),
@@ -62,7 +69,7 @@ function Line({ names, row, ways, chosen, open, onChoose, onOpen, onCarry }) {
   const shown = useMemo(() => excerpts(row), [row]);
   const { entries } = row;
   const next = i => ways.find(way => way.from === i && way.to === i + 1 && entries[i] && !sameEntry(entries[i], entries[i + 1]));
-  /** Neighbours that differ. */
+  /** Adjacent columns that differ. */
   const pairs = names.slice(1).map((_, i) => i).filter(i => !sameEntry(entries[i], entries[i + 1]));
   return html`<tr>
       <td>${row.differs && onChoose && html`<input type="checkbox" aria-label=${row.key} checked=${chosen} onChange=${onChoose} />`}</td>
@@ -86,7 +93,7 @@ function Table({ names, rows, onCopied }) {
   const [from, setFrom] = useState(0);
   const [open, setOpen] = useState('');
   const [way, setWay] = useState(/** @type {Way|null} */ (null));
-  const mayWrite = names.map(name => name.includes('/') || usePermission('write', `config:${name}`).some); // always the same names; other clusters say it themselves
+  const mayWrite = names.map(name => name.includes('/') || usePermission('write', `config:${name}`).some); // `names` is constant, so the hook order is stable; remote clusters check permissions on write
   const shown = useMemo(() => rows.filter(row => kinds[kind](row) && matches(wanted, row.key, ...row.entries.map(entry => entry?.value))), [rows, kind, wanted]);
   useEffect(() => setFrom(0), [kind, wanted]);
   const offered = shown.filter(row => row.differs);
@@ -97,7 +104,7 @@ function Table({ names, rows, onCopied }) {
     return next;
   });
   const steps = names.slice(1).map((_, i) => [i, i + 1]);
-  /** Two namespaces have a way back too. */
+  /** With two namespaces, values can be copied in both directions. */
   const ways = [...steps, ...(names.length === 2 ? [[1, 0]] : [])].filter(([, to]) => mayWrite[to])
     .map(([start, to]) => ({ from: start, to, rows: picked.filter(row => row.entries[start] && !sameEntry(row.entries[start], row.entries[to])) }));
   const last = Math.min(shown.length, from + PAGE);
@@ -126,7 +133,7 @@ function Table({ names, rows, onCopied }) {
       onDone=${() => { setWay(null); setChosen(new Set()); onCopied(); }} />`}`;
 }
 
-/** Begins with the other environments of the same application. @param {{ns: string}} props */
+/** By default, compares with the other environments of the same application. @param {{ns: string}} props */
 export function CompareNamespaces({ ns }) {
   const here = (namespaces.value ?? []).map(one => one.name);
   const all = [...here, ...remoteClusters.value.flatMap(cluster => cluster.namespaces.map(one => one.name))];

@@ -1,4 +1,4 @@
-// Somebody else has published since the reader began: what both changed, and what is to become of it.
+// Resolves a conflict with a version that was published during editing.
 import { html } from '../../vendor/ui.js';
 import { t } from '../i18n.js';
 import { canMerge, draftOf, keepMine, mergeBoth } from '../logic/draft.js';
@@ -7,7 +7,7 @@ import { ValueDiff } from '../components/value-diff.js';
 
 export const versionLabel = version => (version.version ? t('key.version', { n: version.version }) : t('publish.new'));
 
-/** @param onDecided told the draft that builds on their version, and whether it can be published as it is */
+/** @param onDecided called with the draft rebased on their version, and whether it is ready to publish */
 export function ConflictResolver({ name, draft, theirs, onDecided, onClose }) {
   const both = () => {
     const names = { theirs: versionLabel(theirs), mine: t('conflict.mine') };

@@ -1,4 +1,4 @@
-// The two small dialogs that name something new.
+// Dialogs that create a namespace or a key.
 import { html, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
 import { t } from '../i18n.js';
@@ -6,7 +6,7 @@ import { hasKey } from '../logic/keys.js';
 import { useSubmit } from '../hooks/requests.js';
 import { Dialog } from '../components/dialog.js';
 
-/** @param act makes it, if that takes more than to go there */
+/** @param act validates the name or creates the resource */
 function NameDialog({ title, label, hint, act, onClose, onMade }) {
   const [name, setName] = useState('');
   const { submit, busy, error, forget } = useSubmit(() => act(name.trim()), () => { onClose(); onMade(name.trim()); });
@@ -30,7 +30,7 @@ export function NewNamespaceDialog({ onClose, onMade }) {
     act=${api.createNamespace} onClose=${onClose} onMade=${onMade} />`;
 }
 
-/** Only leads to the editor of a key that does not exist yet; publishing there makes it. */
+/** Opens the editor for a new key. The key is created when it is published. */
 export function NewKeyDialog({ names, onClose, onMade }) {
   const act = async name => {
     if (/^\/|\/\/|\/$|^\.{1,2}$|(^|\/)\.{1,2}(\/|$)/.test(name)) throw new Error(t('key.bad'));

@@ -1,4 +1,4 @@
-// Deleting a key; its versions stay and can be restored. What is deleted is the version that the reader has seen.
+// Deletes the displayed version of a key. Its history is retained and can be restored.
 import { html, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
 import { t } from '../i18n.js';
@@ -12,7 +12,7 @@ import { AuthorCommentFields } from './author-comment-fields.js';
 
 export function DeleteDialog({ ns, name, shown, newest, onClose, onRemoved }) {
   const [comment, setComment] = useState('');
-  /** The version that goes. If it is not the one that was shown, the reader says that he has looked at it. */
+  /** The version to delete. If it is newer than the one initially shown, the user must confirm reviewing it. */
   const [target, setTarget] = useState(newest.version ? newest : shown);
   const remove = async () => {
     const answer = await api.remove(ns, name, target.version, author.value, comment);

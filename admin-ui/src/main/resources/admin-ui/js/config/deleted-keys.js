@@ -1,4 +1,4 @@
-// The keys of a namespace that were deleted last, and the way back for each.
+// Recently deleted keys, with a restore action.
 import { html, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
 import { t } from '../i18n.js';
@@ -17,7 +17,7 @@ export function DeletedKeys({ ns, mayWrite }) {
   const [restoring, setRestoring] = useState(/** @type {{key: string, revision: any}|null} */ (null));
   if (!answer) return null;
   if (!answer.keys.length) return html`<p class="empty">${t('deleted.none')}</p>`;
-  /** The last value before the deletion. */
+  /** Loads the last value before the deletion. */
   const restore = ({ key, version }) => api.revision(ns, key, version - 1).then(revision => setRestoring({ key, revision }), e => toast(e.message, 'bad'));
   const restored = made => {
     setRestoring(null);

@@ -1,4 +1,4 @@
-// Which application has a change, which has not, and why.
+// Delivery status of a change, per instance.
 import { html, useEffect, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
 import { formatNumber, t } from '../i18n.js';
@@ -10,18 +10,18 @@ import { AbortGrayDialog } from './abort-gray.js';
 
 const WAIT_MS = 20_000;
 const RETRY_MS = 2_000;
-/** Clients in the table: those with trouble come first. */
+/** Maximum number of table rows. */
 const SHOWN = 200;
 
 const pause = ms => new Promise(resolve => { setTimeout(resolve, ms); });
 
-/** Resolves when the reader looks at the page: until then it takes no connection. */
+/** Resolves when the page is visible, so hidden tabs hold no connection. */
 const seen = () => (document.hidden
   ? new Promise(resolve => { document.addEventListener('visibilitychange', () => resolve(null), { once: true }); }) : null);
 
 /**
- * What has become of a change so far, told anew as clients answer; null until the server has said it.
- * @param {string|undefined} zxid of the change; the last one of the namespace without it
+ * Long-polls the delivery report of a change. Returns null while loading.
+ * @param {string|undefined} zxid the change; defaults to the latest one in the namespace
  */
 export function useDelivery(ns, zxid) {
   const [state, setState] = useState(/** @type {{of: string, answer: any}} */ ({ of: '', answer: null }));
@@ -48,34 +48,34 @@ export function useDelivery(ns, zxid) {
   return state.of === of ? state.answer : null;
 }
 
-/** Of states that have no icon of their own, one that says the same. */
+/** Icons for states that have none with their own name. */
 const ICONS = { restart: 'refresh', overridden: 'warning', unconfirmed: 'warning' };
 const iconOf = state => ICONS[state] ?? (isKnownState(state) ? state : 'more');
 
-/** A state that only later releases know is told by its name. */
+/** States introduced by newer servers are shown untranslated. */
 const inWords = (state, n) => (isKnownState(state) ? t(`delivery.n.${state}`, { n: formatNumber(n) }) : `${formatNumber(n)} ${state}`);
 
-/** @param counts how many clients are in each state, with these */
+/** @param counts delivery report */
 export function DeliveryBar({ counts }) {
   const all = countByState(counts);
   return html`<div class="bar" role="img" aria-label=${all.map(([state, n]) => inWords(state, n)).join(', ')}>
     ${all.map(([state, n]) => html`<i key=${state} class=${state} style=${{ flexGrow: n }}></i>`)}</div>`;
 }
 
-/** What gray releases make of a key, as far as it fits into a sentence, by their numbers. @return {Record<string, string>} */
+/** Loads the gray values of a key that are short enough to display inline, by release number. @return {Record<string, string>} */
 function useGrayTexts(ns, name, releases) {
   const [texts, setTexts] = useState(/** @type {Record<string, string>} */ ({}));
   const asked = name ? releases.join() : '';
   useEffect(() => {
     let gone = false;
-    const tell = (n, changes) => gone || setTexts(old => ({ ...old, [n]: inlineValue(changes.find(change => change.key === name)?.after) }));
-    for (const n of asked.split(',').filter(Boolean)) api.grayRelease(ns, n).then(answer => tell(n, answer.changes), () => {}); // it is over
+    const update = (n, changes) => gone || setTexts(old => ({ ...old, [n]: inlineValue(changes.find(change => change.key === name)?.after) }));
+    for (const n of asked.split(',').filter(Boolean)) api.grayRelease(ns, n).then(answer => update(n, answer.changes), () => {}); // the release has ended
     return () => { gone = true; };
   }, [ns, name, asked]);
   return texts;
 }
 
-/** Those who have another value by gray releases, by the value. */
+/** Instance counts per gray value. */
 function GrayGroups({ ns, name, clients, mayEnd }) {
   const [ending, setEnding] = useState(0);
   const groups = groupByGrayRelease(clients);
@@ -87,9 +87,11 @@ function GrayGroups({ ns, name, clients, mayEnd }) {
 }
 
 /**
- * The bar with a sentence: who has it, and what the others have.
- * @param counts how many clients are in each state, with these @param ns,name the key, if it is about one @param value that was published
- * @param mayEnd whether the reader may end gray releases
+ * Progress bar and summary of a delivery.
+ * @param counts delivery report
+ * @param ns,name the key, if the report covers a single key
+ * @param value the published value
+ * @param mayEnd whether the user may abort gray releases
  */
 export function DeliveryProgress({ counts, latency, ns = '', name = '', value = /** @type {any} */ (undefined), mayEnd = false }) {
   const all = totalCount(counts);
@@ -106,16 +108,16 @@ export function DeliveryProgress({ counts, latency, ns = '', name = '', value = 
     <${DeliveryBar} counts=${counts} /></div>`;
 }
 
-/** Those with trouble come first. */
+/** Sort order of states, problems first. */
 const ORDER = ['refused', 'overridden', 'restart', 'offline', 'pending', 'unconfirmed', 'gray', 'applied'];
 const placeOf = client => ORDER.indexOf(client.state);
 
-/** What a client has of gray releases. Servers of earlier releases only say which are for it. */
+/** The gray values of an instance. Older servers report only the release numbers. */
 const Gray = ({ client }) => html`${client.grayValues
   ? client.grayValues.map(one => html`<div class="small">${one.key}${inlineValue(one) && `: ${one.value}`} <span class="quiet">${t('gray.name', { n: formatNumber(one.release) })}</span></div>`)
   : client.gray.map(n => html` <span class="badge warn"><${Icon} name="gray" />${t('gray.name', { n: formatNumber(n) })}</span>`)}`;
 
-/** @param held tells the version that a client has, if the page knows it */
+/** @param held returns the version that an instance has, if known */
 export function InstanceTable({ clients, held }) {
   if (!clients.length) return null;
   const shown = [...clients].sort((a, b) => placeOf(a) - placeOf(b)).slice(0, SHOWN);

@@ -1,4 +1,4 @@
-// Values that are proposed: looked at, approved, published together, or thrown away.
+// Drafts: review, approve, publish together, or discard.
 import { html, useEffect, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
 import { formatNumber, t } from '../i18n.js';
@@ -17,20 +17,20 @@ import { AuthorCommentFields } from './author-comment-fields.js';
 
 const valueOf = side => (side.value === null ? ABSENT : side);
 
-/** What a draft would change. @param {{ns: string, name: string, version: number, onSeen?: (after: any) => void}} props */
+/** @param {{ns: string, name: string, version: number, onSeen?: (after: any) => void}} props */
 function DraftDiff({ ns, name, version, onSeen }) {
   const [answer, setAnswer] = useState(/** @type {any} */ (null));
   useEffect(() => {
     let gone = false;
-    const told = found => { setAnswer(found); onSeen?.(valueOf(found.after)); };
-    api.draft(ns, name).then(found => gone || told(found), e => gone || toast(e.message, 'bad'));
+    const update = found => { setAnswer(found); onSeen?.(valueOf(found.after)); };
+    api.draft(ns, name).then(found => gone || update(found), e => gone || toast(e.message, 'bad'));
     return () => { gone = true; };
   }, [version]);
   return answer ? html`<${ValueDiff} name=${name} before=${valueOf(answer.before)} after=${valueOf(answer.after)} labels=${[t('history.now'), t('publish.after')]} />`
     : html`<${Skeleton} rows=${3} />`;
 }
 
-/** What is done with drafts, in the words of the dictionaries: approve, publish, discard. */
+/** Confirms an action on drafts. `kind` is approve, publish or discard. */
 function DraftsDialog({ ns, kind, drafts, onClose, onDone }) {
   const [comment, setComment] = useState(drafts.length === 1 ? drafts[0].comment : '');
   const keys = drafts.map(draft => draft.key);

@@ -1,4 +1,4 @@
-// A namespace as a file: each key as it is, as `latchkey export` writes it and `latchkey import` reads it.
+// Exports a namespace as a ZIP file in the format of `latchkey export` and `latchkey import`.
 import * as api from '../api.js';
 import { toBytes } from '../logic/content.js';
 import { saveFile } from '../components/file-buttons.js';

@@ -1,4 +1,4 @@
-// Changes that some applications have first: to more of them, to all, or back.
+// An active gray release: edit its targets, promote it, or abort it.
 import { html, useEffect, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
 import { t } from '../i18n.js';
@@ -33,7 +33,7 @@ function EditTargetsDialog({ ns, release, onClose, onDone }) {
 }
 
 /**
- * What the applications that have it see in place of what is published, null until the server has said it; and a way to look again.
+ * Returns the changes of a gray release (null while loading) and a function that reloads them.
  * @return {[any[]|null, () => Promise<void>]}
  */
 function useChanges(ns, n) {
@@ -43,7 +43,7 @@ function useChanges(ns, n) {
   return [changes, look];
 }
 
-/** What others have published since the gray release began stands above the comparison. */
+/** Diffs of a gray release, with a warning for keys that were published after it started. */
 const Changes = ({ changes }) => changes.map(({ key, before, after, outdated }) => html`<section key=${key} class="part gray-change" aria-label=${key}>
   <h2 class="mono">${escapeInvisible(key)}</h2>
   ${outdated && html`<div class="banner warn" role="alert">${before.version
@@ -56,7 +56,7 @@ const Details = ({ ns, release }) => {
   return html`${changes && html`<${Changes} changes=${changes} />`}<${InstanceTable} clients=${release.clients} />`;
 };
 
-/** The last look before all get it. It replaces the versions that the reader sees here; if others come meanwhile, he looks again. */
+/** Confirms a promotion. It is conditional on the displayed versions, and reloads them after a conflict. */
 function PromoteDialog({ ns, release, onClose, onAbort, onDone }) {
   const [changes, look] = useChanges(ns, release.number);
   const promote = useSubmit(async () => {
@@ -82,7 +82,12 @@ function PromoteDialog({ ns, release, onClose, onAbort, onDone }) {
   </form></${Dialog}>`;
 }
 
-/** @param all of the namespace @param brief whether the clients are shown only to those who ask @param onChanged asks anew @param onEnded told when the release is over */
+/**
+ * @param all all gray releases of the namespace
+ * @param brief collapse the changes and instances
+ * @param onChanged reloads the gray releases
+ * @param onEnded called after a promotion or abort
+ */
 export function GrayReleasePanel({ ns, release, all, brief, mayWrite = true, onChanged, onEnded }) {
   const [dialog, setDialog] = useState(/** @type {'promote'|'abort'|'widen'|null} */ (null));
   const [open, setOpen] = useState(false);

@@ -1,4 +1,4 @@
-// Files become keys: first what that would change, then all of it in one release.
+// Imports files as keys: previews the changes, then publishes them.
 import { html, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
 import { formatNumber, t } from '../i18n.js';
@@ -11,10 +11,10 @@ import { ConflictMarkerWarning } from './conflict-marker-warning.js';
 import { PlanTable, usePublishSteps } from './plan-table.js';
 import { AuthorCommentFields } from './author-comment-fields.js';
 
-/** As much as a page reads and shows at once. */
+/** Maximum total size of an import. */
 const BYTES_MAX = 16_000_000;
 
-/** Refuses an archive before it is unpacked into more than a server would take. */
+/** Checks the uncompressed size before extracting, to reject oversized archives. */
 async function unzip(bytes) {
   const { unzipSync } = await import('../../vendor/zip.js');
   let total = 0;
@@ -25,7 +25,7 @@ async function unzip(bytes) {
   } });
 }
 
-/** The bytes by path, of single files, a folder, or an archive. */
+/** Reads files, a folder or an archive into a map from path to bytes. */
 async function filesOf(list) {
   const chosen = [...list];
   if (chosen.reduce((sum, file) => sum + file.size, 0) > BYTES_MAX) throw new Error(t('import.large', { n: formatNumber(BYTES_MAX) }));

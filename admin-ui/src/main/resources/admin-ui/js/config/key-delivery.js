@@ -1,4 +1,4 @@
-// Who has the newest version of a key, and which version the others have.
+// The version of a key that each instance has.
 import { html, useEffect, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
 import { t } from '../i18n.js';

@@ -1,4 +1,4 @@
-// The versions of a key: who, when, why, what; any two side by side, who wrote each line, and back to any of them.
+// Version history of a key: diff, blame and restore.
 import { html, useEffect, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
 import { t } from '../i18n.js';
@@ -17,14 +17,14 @@ import { VersionList } from './version-list.js';
 const Blame = lazy(() => import('./blame.js').then(m => m.Blame));
 const RestoreDialog = lazy(() => import('./restore-dialog.js').then(m => m.RestoreDialog), NoPlaceholder);
 
-/** The value of a version; none until it is there. What was deleted is ABSENT with a number. @return {{revision?: any, error?: Error}} */
+/** Loads a version. A deletion is returned as ABSENT with its version number. @return {{revision?: any, error?: Error}} */
 function useRevision(ns, name, version) {
   const [state, setState] = useState(/** @type {{version: number, revision?: any, error?: Error}} */ ({ version: -1 }));
   useEffect(() => {
     if (!version) return undefined;
     let gone = false;
-    const told = answer => gone || setState({ version, revision: answer.value === null ? { ...answer, ...ABSENT, version, deleted: true } : answer });
-    api.revision(ns, name, version).then(told, error => gone || setState({ version, error }));
+    const update = answer => gone || setState({ version, revision: answer.value === null ? { ...answer, ...ABSENT, version, deleted: true } : answer });
+    api.revision(ns, name, version).then(update, error => gone || setState({ version, error }));
     return () => { gone = true; };
   }, [version]);
   if (!version) return { revision: ABSENT };
@@ -37,12 +37,12 @@ const VersionSelect = ({ name, label, value, revisions, onChange }) => html`<lab
     ${revisions.at(-1)?.version === 1 && html`<option value="0">${t('publish.new')}</option>`}</select></label>`;
 
 function VersionDetails({ ns, name, revisions, version, against, newest, mayWrite, onRestored }) {
-  /** The version that is about to come back. */
+  /** The version in the restore dialog. */
   const [restoring, setRestoring] = useState(/** @type {any} */ (null));
   const after = useRevision(ns, name, version);
   const before = useRevision(ns, name, against);
   const error = after.error ?? before.error;
-  // of the newest version the last one can be restored, to take a change back
+  // with the newest version selected, offer to restore the version it is compared with
   const back = version === newest.version ? before.revision : after.revision;
   const canRestore = mayWrite && back && back.version > 0 && back.version !== newest.version && !back.deleted;
   const lines = route.value.query.get('lines') === '1' && after.revision && isText(after.revision);
@@ -63,7 +63,7 @@ function VersionDetails({ ns, name, revisions, version, against, newest, mayWrit
   </div>`;
 }
 
-/** Who else did what to the key, for those who may know. */
+/** Links to the key's audit log, for administrators. */
 function AuditLink({ ns, name }) {
   const offered = usePermission('administer', 'server').allowed && me.value?.signInRequired;
   const address = `${link('access', 'audit')}?target=${encodeURIComponent(keyTarget(ns, name))}`;
@@ -75,9 +75,9 @@ export function KeyHistory({ ns, name, newest, mayWrite, onRestored }) {
   const [error, setError] = useState(/** @type {Error|null} */ (null));
   useEffect(() => {
     let gone = false;
-    const told = set => answer => gone || set(answer);
-    api.history(ns, name).then(told(answer => setRevisions(answer.revisions)),
-      told(e => (e.status === 404 ? setRevisions([]) : setError(e))));
+    const update = set => answer => gone || set(answer);
+    api.history(ns, name).then(update(answer => setRevisions(answer.revisions)),
+      update(e => (e.status === 404 ? setRevisions([]) : setError(e))));
     return () => { gone = true; };
   }, [newest.version]);
 

@@ -1,4 +1,4 @@
-// Below a value: who has it, and how it came to be what it is.
+// Delivery progress and recent versions, shown under the editor.
 import { html } from '../../vendor/ui.js';
 import * as api from '../api.js';
 import { t } from '../i18n.js';

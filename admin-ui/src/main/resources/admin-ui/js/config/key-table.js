@@ -1,4 +1,4 @@
-// The keys of a namespace with what is known of each, and actions for several at once.
+// Table of the keys in a namespace, with bulk actions.
 import { html, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
 import { formatNumber, t } from '../i18n.js';
@@ -30,7 +30,7 @@ function Badges({ flags }) {
     ${gray.length > 0 && html`<span class="badge warn"><${Icon} name="gray" />${t('flag.gray')}</span>`}`;
 }
 
-/** All of them go in one release, or none. */
+/** Deletes the keys atomically, in one release. */
 function DeleteKeysDialog({ ns, keys, onClose, onDone }) {
   const [comment, setComment] = useState('');
   const { submit, busy, error } = useSubmit(async () => {
@@ -50,7 +50,7 @@ export function KeyTable({ ns, names, nsState, mayWrite, onNewKey }) {
   const [after, setAfter] = useState(/** @type {string[]} */ ([]));
   const [chosen, setChosen] = useState(/** @type {Set<string>} */ (new Set()));
   const [removing, setRemoving] = useState(false);
-  // the names change by themselves; what is known of each is asked for again then
+  // names are updated by the event stream; reload the metadata when their count changes
   const { answer, refresh } = usePolled(names?.length ? () => api.keyPage(ns, PAGE, after.at(-1)) : null, POLL_S, [ns, after.at(-1), names?.length]);
   const briefs = useValuePreviews(ns, answer?.keys, after.at(-1));
   if (names?.length === 0) {

@@ -1,5 +1,5 @@
-// The keys of a namespace as a tree that mouse and keyboard can walk (WAI-ARIA tree pattern). Only rows that can be seen are
-// in the page, so the focus stays on the tree itself, which names the row that it is at.
+// Key tree with mouse and keyboard navigation (WAI-ARIA tree pattern). Only visible rows are rendered, so the focus stays on the tree,
+// which uses aria-activedescendant.
 import { html, useEffect, useMemo, useRef, useState } from '../../vendor/ui.js';
 import { t } from '../i18n.js';
 import { formatOf } from '../logic/formats.js';
@@ -8,15 +8,15 @@ import { escapeInvisible } from '../logic/invisible.js';
 import { Icon } from '../components/icon.js';
 import { route, setQuery } from '../state.js';
 
-/** As in the style sheet. */
+/** Must match --row in tokens.css. */
 const ROW_PX = 30;
-/** Open folders that the address names, beside those above the key. */
+/** Maximum number of open folders stored in the URL, in addition to the selected key's ancestors. */
 const URL_FOLDERS_MAX = 20;
-/** Rows above and below what is seen, so that scrolling shows no gaps. */
+/** Extra rows rendered above and below the viewport, to avoid gaps while scrolling. */
 const OVERSCAN = 8;
 
 /**
- * Which folders are open: those that the reader opened; while he filters all but those that he closed.
+ * Tracks open folders. Folders are closed by default, and open by default while a filter is active.
  * @param {string} filter
  * @param {string|undefined} selected
  * @return {[isOpen: (path: string) => boolean, flip: (path: string) => void, folded: Set<string>]}
@@ -27,8 +27,8 @@ function useFolders(filter, selected) {
   useEffect(() => { if (selected) setOpen(old => new Set([...old, ...parentFolders(selected)])); }, [selected]);
   useEffect(() => setClosed(new Set()), [filter]);
   const above = selected ? parentFolders(selected) : [];
-  const told = [...open].filter(path => !above.includes(path)).slice(0, URL_FOLDERS_MAX).join(',');
-  useEffect(() => setQuery({ open: told }, true), [told]);
+  const inUrl = [...open].filter(path => !above.includes(path)).slice(0, URL_FOLDERS_MAX).join(',');
+  useEffect(() => setQuery({ open: inUrl }, true), [inUrl]);
   const flip = path => (filter ? setClosed : setOpen)(old => {
     const next = new Set(old);
     if (!next.delete(path)) next.add(path);
@@ -37,11 +37,11 @@ function useFolders(filter, selected) {
   return [path => (filter ? !closed.has(path) : open.has(path)), flip, filter ? closed : open];
 }
 
-/** What part of the box is seen, in rows. @return {[seen: {from: number, to: number}, look: () => void]} */
+/** Returns the range of visible rows. @return {[seen: {from: number, to: number}, look: () => void]} */
 function useWindow(box) {
   const [seen, setSeen] = useState({ from: 0, to: 50 });
   const look = () => {
-    if (!box.current) return; // the reader has left the page
+    if (!box.current) return; // unmounted
     const from = Math.max(0, Math.floor(box.current.scrollTop / ROW_PX) - OVERSCAN);
     const to = Math.ceil((box.current.scrollTop + box.current.clientHeight) / ROW_PX) + OVERSCAN;
     setSeen(old => (old.from === from && old.to === to ? old : { from, to }));
@@ -54,7 +54,7 @@ function useWindow(box) {
   return [seen, look];
 }
 
-/** @param flags by key: a draft that waits, a gray release under way */
+/** @param flags by key: whether it has a draft or an active gray release */
 function Row({ row, index, at, selected, filter, flags, formats, onActivate, onFold }) {
   const [before, match, behind] = splitMatch(row, filter).map(escapeInvisible);
   const flag = row.isKey ? flags.get(row.path) : undefined;

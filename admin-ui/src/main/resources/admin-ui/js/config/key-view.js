@@ -1,4 +1,4 @@
-// One key: its value in an editor, its versions, and who has it.
+// The page of one key: editor, versions and delivery status.
 import { html, useEffect, useLayoutEffect, useRef, useState } from '../../vendor/ui.js';
 import { t } from '../i18n.js';
 import { keyTarget } from '../logic/access.js';
@@ -49,13 +49,10 @@ function Meta({ draft, format, children }) {
 const flash = element => matchMedia('(prefers-reduced-motion: reduce)').matches
   || element?.animate([{ opacity: 0.3 }, { opacity: 1 }], 900);
 
-/**
- * What the reader makes of the value: at first the newest version, which newer ones replace by themselves as long as he has
- * not edited it and is not about to change it.
- */
+/** Holds the editor's content. New versions replace it automatically unless it has edits or a dialog is open. */
 function useDraft(newest, busy, editor) {
   const [draft, setDraft] = useState(/** @type {Draft|null} */ (null));
-  /** The version that the reader made last, which is no news. */
+  /** The last version that this user published, which needs no notification. */
   const own = useRef(/** @type {number|null} */ (null));
   const put = next => {
     setDraft(next);
@@ -72,7 +69,7 @@ function useDraft(newest, busy, editor) {
   return { draft, put, type: text => setDraft(old => old && withContent(old, { value: text, encoding: 'utf-8' })), own };
 }
 
-/** Keeps those away who would leave unsaved work in passing; at once, as the next click may lead away. */
+/** Asks for confirmation before leaving unsaved edits. A layout effect, because the next click may navigate. */
 function useGuard(name, draft, dirty) {
   useLayoutEffect(() => {
     unsavedWork.guard = dirty ? () => confirm(t('key.unsaved')) : null;
@@ -81,14 +78,14 @@ function useGuard(name, draft, dirty) {
   }, [draft, dirty]);
 }
 
-/** Ctrl-S, wherever the reader is on the page; what he typed just before counts. */
+/** Handles Ctrl-S anywhere on the page. The action is deferred so that it sees the latest input. */
 function useSave(act) {
   const latest = useRef(act);
   latest.current = act;
   useEffect(() => {
     const onKeyDown = event => {
       if (event.key !== 's' || !(event.ctrlKey || event.metaKey) || event.altKey) return;
-      event.preventDefault(); // the browser would save the page
+      event.preventDefault(); // suppress the browser's save dialog
       setTimeout(() => latest.current());
     };
     addEventListener('keydown', onKeyDown);
@@ -107,7 +104,7 @@ export function KeyView({ ns, name, nsState }) {
   const editor = useRef(/** @type {any} */ (null));
   const { draft, put, type, own } = useDraft(newest, dialog !== null, editor);
   const dirty = draft !== null && isEdited(draft);
-  /** Why the reader changes the value; he may have to go back to the text before he can publish. */
+  /** Stored here so that it survives closing the publish dialog to resolve conflicts. */
   const [comment, setComment] = useState('');
   const findings = useFindings(ns, name, dirty ? draft : null);
   const close = () => setDialog(null);
@@ -116,7 +113,7 @@ export function KeyView({ ns, name, nsState }) {
   useSave(publish);
   useEffect(() => { if (!dirty) setComment(''); }, [dirty]);
 
-  /** Who comes from the search goes on typing. */
+  /** The `edit` parameter focuses the editor. */
   const edits = newest && draft && route.value.query.get('edit');
   useEffect(() => {
     if (!edits) return;
@@ -142,7 +139,7 @@ export function KeyView({ ns, name, nsState }) {
   const fixed = !write.allowed && write.because !== '';
   const { draft: proposed, gray } = flagsOf(nsState, name);
   const format = formatOf(name, nsState.formats);
-  /** @param answer of the server, which does not repeat the value */
+  /** @param answer the server's response, which omits the value */
   const changed = (answer, content) => {
     const made = { ...answer, value: content.value, encoding: content.encoding };
     own.current = made.version;

@@ -1,4 +1,4 @@
-// The text of a draft, for the editor.
+// Loads a saved draft into the editor.
 import * as api from '../api.js';
 import { t } from '../i18n.js';
 import { ABSENT, canMerge, draftOf, withContent, mergeBoth } from '../logic/draft.js';
@@ -6,13 +6,13 @@ import { toast } from '../state.js';
 import { versionLabel } from './conflict.js';
 
 /**
- * A draft of somebody, joined with what others have published since; whole on the version that its author saw where that can't be: then the
- * reader decides when he publishes.
+ * Merges a draft with the versions published since it was saved. If it cannot be merged, it keeps its original base, and the publish
+ * dialog reports the conflict.
  * @return {Promise<import('../logic/draft.js').Draft>}
  */
 export async function loadDraft(ns, name, newest) {
   const { base, after, author } = await api.draft(ns, name);
-  // where that version is not kept any more, all that differs from the present one is shown
+  // if the base version is no longer retained, compare with the current version
   const seen = base === newest.version ? newest : base ? await api.revision(ns, name, base).catch(() => newest) : ABSENT;
   const draft = withContent(draftOf(seen), after);
   if (seen.version === newest.version || !canMerge(draft, newest)) return draft;

@@ -1,4 +1,4 @@
-// A namespace as a whole: its keys, what was changed together, what waits, who follows it.
+// The page of a namespace: keys, releases, drafts and instances.
 import { html, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
 import { formatNumber, t } from '../i18n.js';

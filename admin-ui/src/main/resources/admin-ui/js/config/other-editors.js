@@ -1,4 +1,4 @@
-// Who else has the key open that the reader may change.
+// Shows the other users who have the same key open.
 import { html, useEffect, useRef, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
 import { me } from '../identity.js';
@@ -7,10 +7,10 @@ import { Icon } from '../components/icon.js';
 import { author } from '../state.js';
 
 const POLL_MS = 5000;
-/** Names this page to the servers: whoever has two of them open is told so. */
+/** Identifies this window, so that a user's other windows are also reported. */
 const WINDOW = [...crypto.getRandomValues(new Uint8Array(8))].map(byte => byte.toString(16).padStart(2, '0')).join('');
 
-/** A page that is out of sight counts only while it has unsaved work. */
+/** A hidden tab stays registered only while it has unsaved edits. */
 function useOtherEditors(ns, name, dirty) {
   const [others, setOthers] = useState(/** @type {string[]} */ ([]));
   const working = useRef(dirty);
@@ -19,12 +19,12 @@ function useOtherEditors(ns, name, dirty) {
     let here = true;
     const say = async () => {
       if (document.hidden && !working.current) return;
-      const answer = await api.openKey(ns, name, WINDOW, author.value).catch(() => null); // the page tells elsewhere that no server answers
+      const answer = await api.openKey(ns, name, WINDOW, author.value).catch(() => null); // the health badge reports an unreachable server
       if (here && answer) setOthers(answer.others);
     };
-    const leave = () => api.closeKey(ns, name, WINDOW).catch(() => null); // servers forget who is silent
+    const leave = () => api.closeKey(ns, name, WINDOW).catch(() => null); // the registration also expires on the server
     let timer = 0;
-    api.firstInteraction.then(() => { if (here) { say(); timer = setInterval(say, POLL_MS); } }); // who only looks changes nothing
+    api.firstInteraction.then(() => { if (here) { say(); timer = setInterval(say, POLL_MS); } }); // register only after the user interacts
     document.addEventListener('visibilitychange', say);
     addEventListener('pagehide', leave);
     return () => {
@@ -38,7 +38,7 @@ function useOtherEditors(ns, name, dirty) {
   return others;
 }
 
-/** Stands in a line that is there anyway: nothing moves below a hand that is about to click. @param {{ns: string, name: string, dirty: boolean}} props */
+/** Rendered inside an existing line to avoid a layout shift. @param {{ns: string, name: string, dirty: boolean}} props */
 export function OtherEditors({ ns, name, dirty }) {
   const own = me.value?.name || author.value;
   const others = useOtherEditors(ns, name, dirty).map(other => (other && other === own ? t('others.you') : other || t('others.somebody')));

@@ -1,4 +1,4 @@
-// What would become of each key, with a look at the values: before an import, or a copy.
+// Preview of the changes to several keys.
 import { html, useRef, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
 import { formatNumber, t } from '../i18n.js';
@@ -16,7 +16,7 @@ const SHOWN = 500;
 const publish = (ns, signed, steps) =>
   api.publishRelease(ns, { ...signed, changes: steps.map(({ key, before, after }) => ({ ...api.toChange(key, after), ifVersion: before?.version ?? 0 })) });
 
-/** Sends steps, in one release if they fit into it. After a failure it goes on with those that are left. */
+/** Publishes steps in as few releases as possible. A retry skips the steps that were already published. */
 export function usePublishSteps(send = publish) {
   const done = useRef(/** @type {WeakSet<Step>} */ (new WeakSet()));
   return async (/** @type {string} */ ns, /** @type {{author: string, comment: string}} */ signed, /** @type {Step[]} */ steps) => {
@@ -29,7 +29,10 @@ export function usePublishSteps(send = publish) {
   };
 }
 
-/** @param {{steps: Step[], label: string, open?: string, left?: Set<string>, onFlip?: (key: string) => void}} props `open`: the key that is shown at once; `left`: keys that the reader leaves out, if he may */
+/**
+ * @param {{steps: Step[], label: string, open?: string, left?: Set<string>, onFlip?: (key: string) => void}} props `open`: initially
+ *   expanded key; `left`: keys that the user excluded
+ */
 export function PlanTable({ steps, label, open = '', left, onFlip }) {
   const [seen, setSeen] = useState(open);
   const releases = splitIntoReleases(steps.filter(step => step.kind !== 'same' && !left?.has(step.key))).length;

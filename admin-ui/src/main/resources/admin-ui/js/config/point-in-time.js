@@ -1,4 +1,4 @@
-// A namespace as it was at a moment, beside what it is now: what has changed since, by whom and why, and the way back.
+// Compares a namespace at a point in time with its current state, and restores past values.
 import { html, useEffect, useMemo, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
 import { formatDateTime, formatNumber, t } from '../i18n.js';
@@ -23,13 +23,13 @@ const DELETED = 10_000;
 
 const orNone = e => { if (e.status === 404) return []; throw e; };
 
-/** Whether the moment has not come yet. @param {string} at */
+/** @param {string} at */
 function isFuture(at) {
   const when = parsePointInTime(at);
   return Boolean(when && 'ms' in when && when.ms > Date.now());
 }
 
-/** Who has deleted which key last, for those that are gone. */
+/** Loads the deletion records of keys that no longer exist. */
 async function deletions(ns, rows) {
   if (rows.every(row => row.entries[1])) return new Map();
   const { keys } = await api.deletedKeys(ns, DELETED);
@@ -37,7 +37,7 @@ async function deletions(ns, rows) {
 }
 
 /**
- * The sides are then and now; read anew after each release.
+ * Compares past and current values, and reloads after each release.
  * @return {{rows?: Row[], unknown?: string[], gone?: Map<string, any>, error?: any, refresh: () => void}}
  */
 function usePointInTime(ns, at) {
@@ -60,14 +60,14 @@ function usePointInTime(ns, at) {
   return state.of === of ? { ...state, refresh } : { error: silent, refresh };
 }
 
-/** Why there is nothing to show, in the reader's words where he can do something about it. */
+/** Explains why a point in time is unavailable. */
 function Unavailable({ error }) {
   const known = { 400: 'past.future', 410: 'past.gone' }[error.status];
   return html`<div class="banner ${known ? 'warn' : 'bad'}" id="no-past" role="alert">${known ? t(known) : error.message}
     ${known === 'past.gone' && html`<span class="small">${error.message}</span>`}</div>`;
 }
 
-/** Who has made of it what it is now. */
+/** The latest change to a key. */
 const Since = ({ ns, row, change }) => html`<td class="since">${change && html`<a href=${`${link('config', ns, row.key)}?tab=history`}>${change.author || '–'}</a>
   <span class="quiet"> ${row.entries[1] ? '' : t('kind.DELETE')} <${Age} ms=${change.timeMs} />${change.comment && ` · “${change.comment}”`}</span>`}</td>`;
 
@@ -83,7 +83,7 @@ function Line({ ns, row, change, chosen, open, onChoose, onOpen }) {
     ${open && html`<tr key="open"><td colspan="6"><${ValueDiff} name=${row.key} before=${entries[0] ?? ABSENT} after=${entries[1] ?? ABSENT} labels=${[t('past.then'), t('past.now')]} /></td></tr>`}`;
 }
 
-/** @param {{ns: string, at: string, mayWrite: boolean}} props `at`: as the address has it */
+/** @param {{ns: string, at: string, mayWrite: boolean}} props `at`: the URL parameter */
 export function PointInTimeView({ ns, at, mayWrite }) {
   const { rows, unknown = [], gone, error, refresh } = usePointInTime(ns, at);
   const [chosen, setChosen] = useState(/** @type {Set<string>} */ (new Set()));

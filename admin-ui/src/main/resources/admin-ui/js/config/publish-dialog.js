@@ -1,5 +1,5 @@
-// The last look before a value goes out: what changes, for whom, by whom, and why; then whether it arrives. The change names the
-// version on the left; if that is not the newest any more, the server refuses it and the reader decides.
+// Confirms a publish and then shows its delivery. The write is conditional on the displayed version; on a conflict, the user decides how
+// to proceed.
 import { html, useEffect, useRef, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
 import { t } from '../i18n.js';
@@ -22,14 +22,14 @@ import { flagsOf } from './namespaces.js';
 import { catchVersionConflict } from './version-conflict.js';
 import { AuthorCommentFields } from './author-comment-fields.js';
 
-/** What only this page can know of a text; the server finds the rest. */
+/** Warns about binary content in a text format. The server performs all other validation. */
 const encodingWarning = (name, draft) => (isText(draft) || formatOf(name) === 'text' ? '' : t('publish.bytes'));
 
-/** A value on its way to the applications. */
+/** Delivery progress of a published value. */
 function Published({ ns, name, value, version, zxid, onClose }) {
   const report = useDelivery(ns, zxid);
   const end = useRef(/** @type {any} */ (null));
-  useEffect(() => end.current.focus(), []); // Enter goes on
+  useEffect(() => end.current.focus(), []); // so that Enter closes the dialog
   return html`<div class="part" id="arriving">
     <p><strong>${t('key.published', { n: version })}</strong></p>
     ${report && html`<${DeliveryProgress} ns=${ns} name=${name} value=${value} counts=${report} latency=${report.latencyMicros} /><${InstanceTable} clients=${report.clients} />`}
@@ -37,7 +37,7 @@ function Published({ ns, name, value, version, zxid, onClose }) {
   </div>`;
 }
 
-/** A value that some applications have; what comes next is offered here too. */
+/** A gray release that was just started, with its actions. */
 const GrayStarted = ({ ns, gray, nsState, onClose }) => html`<div class="part" id="arriving">
   <${GrayReleasePanel} ns=${ns} release=${nsState.gray.find(one => one.number === gray.number) ?? gray} all=${nsState.gray} onChanged=${nsState.refresh}
     onEnded=${() => { onClose(); setQuery({ tab: 'delivery' }); }} />
@@ -45,16 +45,16 @@ const GrayStarted = ({ ns, gray, nsState, onClose }) => html`<div class="part" i
 </div>`;
 
 /**
- * @param review whether the namespace takes approved drafts only
- * @param someFirst whether the choice begins with some applications
- * @param onPublished told the server's answer when all applications get the value
+ * @param review whether the namespace requires approval
+ * @param someFirst whether to preselect a gray release
+ * @param onPublished called with the response after publishing to all instances
  */
 export function PublishDialog({ ns, name, draft, newest, comment, findings, nsState, review, someFirst, onDraft, onComment, onClose, onPublished }) {
-  /** A version that the reader has not decided about. */
+  /** A concurrent version that the user has not resolved yet. */
   const [theirs, setTheirs] = useState(newest.version === draft.base.version ? null : newest);
   const [some, setSome] = useState(/** @type {import('../logic/audience.js').Choice|null} */ (someFirst ? ONE_IN_TEN : null));
   const [sent, setSent] = useState(/** @type {any} */ (null));
-  /** Past the review. */
+  /** Whether to bypass review. */
   const [override, setOverride] = useState(false);
   const followers = useSubscribers(ns, [name]);
   const { draft: proposed } = flagsOf(nsState, name);
@@ -62,7 +62,7 @@ export function PublishDialog({ ns, name, draft, newest, comment, findings, nsSt
   const proposes = review && !override;
   const first = some && !isEverybody(audienceOf(some)) ? audienceOf(some) : undefined;
 
-  /** Whether the button beside the one for Enter was pressed. */
+  /** Whether "Save as draft" submitted the form. */
   const asDraft = useRef(false);
   const saveDraft = event => {
     asDraft.current = true;
@@ -74,7 +74,7 @@ export function PublishDialog({ ns, name, draft, newest, comment, findings, nsSt
     const signed = { author: author.value, comment };
     if (proposes || asDraft.current) {
       await api.saveDraft(ns, name, draft, { base: draft.base.version, over: proposed?.version ?? 0, first, ...signed })
-        .catch(e => { nsState.refresh(); throw e; }); // somebody else has proposed something
+        .catch(e => { nsState.refresh(); throw e; }); // another user may have saved a draft
       return { proposed: true };
     }
     const changes = [{ ...api.toChange(name, draft), ifVersion: draft.base.version }];
@@ -93,11 +93,11 @@ export function PublishDialog({ ns, name, draft, newest, comment, findings, nsSt
       onClose();
     } else if (answer.gray) {
       nsState.refresh();
-      onDraft(draftOf(draft.base)); // what some have now is a matter of the gray release
+      onDraft(draftOf(draft.base)); // the gray release now holds the edited value
       setSent(answer);
     } else {
       onPublished(answer);
-      // whoever waits for nobody is not kept
+      // without subscribers, there is no delivery to show
       if (followers?.length) setSent(answer);
       else onClose();
     }

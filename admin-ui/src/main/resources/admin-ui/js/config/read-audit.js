@@ -3,7 +3,7 @@ import * as api from '../api.js';
 const ASKED_AGAIN_MS = 60_000;
 const known = new Map();
 
-/** Whether the audit trail tells who reads values of a namespace: then lists read none that nobody has opened. @return {Promise<boolean>} */
+/** Whether reads in a namespace are audited. If so, lists must not load values. @return {Promise<boolean>} */
 export function isAudited(ns) {
   if (!known.has(ns)) {
     known.set(ns, api.settings(ns).then(settings => Boolean(settings.auditReads)));

@@ -1,4 +1,4 @@
-// What was changed together in a namespace, and the way back.
+// Release history and rollback.
 import { html, useEffect, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
 import { formatNumber, t } from '../i18n.js';
@@ -19,7 +19,7 @@ const POLL_S = 5;
 
 const valueOf = side => (side.value === null ? { ...ABSENT, version: side.version } : side);
 
-/** A release with all that it changed. @param undo whether the sides are for going back */
+/** Loads a release with its changes. */
 function useRelease(ns, n) {
   const [state, setState] = useState(/** @type {{answer?: any, error?: Error}} */ ({}));
   useEffect(() => {
@@ -52,13 +52,13 @@ function RollbackDialog({ ns, release, onClose, onDone }) {
       <button class="primary" type="submit" disabled=${busy}>${t('releases.undo.go', { ns })}</button></div></form></${Dialog}>`;
 }
 
-/** Of older releases most is not there any more. */
+/** Shown for the latest release only, because later releases supersede a report. */
 function ReleaseDelivery({ ns, zxid }) {
   const delivery = useDelivery(ns, zxid);
   return delivery && html`<${DeliveryProgress} counts=${delivery} latency=${delivery.latencyMicros} /><${InstanceTable} clients=${delivery.clients} />`;
 }
 
-/** Nothing opens before it is known what would come back. */
+/** Loads the release before opening the rollback dialog. */
 function RollbackLoader({ ns, n, onClose, onDone }) {
   const { answer, error } = useRelease(ns, n);
   useEffect(() => { if (error) { toast(error.message, 'bad'); onClose(); } }, [error]);
@@ -76,11 +76,11 @@ function ReleaseDetails({ ns, n, newest }) {
   </div>`;
 }
 
-/** Who has written the drafts that it has published, and who has approved them. */
+/** The authors and approvers of the drafts in a release. */
 const Reviewed = ({ release }) => release.approvedBy && html`<div class="quiet">${t('releases.reviewed',
   { authors: (release.draftedBy ?? []).join(', '), approvers: release.approvedBy.join(', ') })}</div>`;
 
-/** A few of the keys that a release changed. */
+/** The first few keys of a release. */
 const Keys = ({ ns, release }) => html`${release.changes.slice(0, 3).map(change => html`<a class="mono" href=${link('config', ns, change.key)}>${escapeInvisible(change.key)}</a> `)}
   ${release.changed > 3 && html`<span class="quiet">+${formatNumber(release.changed - 3)}</span>`}`;
 

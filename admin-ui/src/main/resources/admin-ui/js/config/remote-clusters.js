@@ -1,4 +1,4 @@
-// Other clusters beside this one: what they have, and the way in.
+// Remote clusters: their namespaces, and signing in to them.
 import { html, useEffect, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
 import { t } from '../i18n.js';
@@ -42,7 +42,7 @@ function ClusterSignInDialog({ name, address, onClose, onDone }) {
   </form></${Dialog}>`;
 }
 
-/** The way into each cluster and out again, or why there is none. */
+/** Sign-in and sign-out controls for each remote cluster, or its error. */
 export function RemoteClusters() {
   const { answer, refresh } = usePolled(loadClusters, POLL_S);
   const [door, setDoor] = useState('');

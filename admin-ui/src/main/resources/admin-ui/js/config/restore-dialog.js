@@ -1,4 +1,4 @@
-// Going back to an earlier version is publishing it refresh: the same look before, and the same race with others.
+// Restores an earlier version by publishing it again, with the same diff and conflict check as any publish.
 import { html, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
 import { t } from '../i18n.js';
@@ -11,11 +11,11 @@ import { ConflictMarkerWarning } from './conflict-marker-warning.js';
 import { catchVersionConflict } from './version-conflict.js';
 import { AuthorCommentFields } from './author-comment-fields.js';
 
-/** @param revision with its value @param newest what applications have now */
+/** @param revision the version to restore, with its value @param newest the current version */
 export function RestoreDialog({ ns, name, revision, newest, onClose, onRestored }) {
   const n = revision.version;
   const [comment, setComment] = useState(t('history.comment', { n }));
-  /** What is replaced: the version that the reader sees on the left, and no other. */
+  /** The displayed version, on which the restore is conditional. */
   const [shown, setShown] = useState(newest);
   const [late, setLate] = useState(false);
   const restore = () => api.rollback(ns, name, n, shown.version, author.value, comment);

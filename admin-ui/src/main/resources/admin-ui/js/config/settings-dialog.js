@@ -1,4 +1,4 @@
-// What the people of a namespace have decided about it.
+// Namespace settings.
 import { html, useEffect, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
 import { t } from '../i18n.js';
@@ -10,7 +10,7 @@ import { toast } from '../state.js';
 import { loadNamespaces } from './namespaces.js';
 
 const COLORS = ['', 'red', 'orange', 'yellow', 'green', 'blue', 'purple'];
-/** Numbers; 0 stands for what the dictionaries say of it. */
+/** Numeric settings. Zero selects the default, which the placeholder describes. */
 const LIMITS = ['releases', 'releaseDays', 'revisions', 'revisionDays', 'nodes', 'bytes'];
 
 function Fields({ settings }) {

@@ -1,4 +1,4 @@
-// The applications that follow a namespace, and what each has of its last change.
+// The subscribers of a namespace and the delivery status of its latest change.
 import { html } from '../../vendor/ui.js';
 import * as api from '../api.js';
 import { t } from '../i18n.js';

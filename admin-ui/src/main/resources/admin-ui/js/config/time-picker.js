@@ -1,13 +1,12 @@
-// The field above the keys that leads to any moment of the past.
+// Selects the time for the point-in-time view.
 import { html, useRef } from '../../vendor/ui.js';
 import { t } from '../i18n.js';
 import { toInputValue, parsePointInTime } from '../logic/point-in-time.js';
 import { setQuery } from '../state.js';
 
-/** After the last part of the time that somebody changes. */
 const DEBOUNCE_MS = 500;
 
-/** @param {{at: string}} props as the address has it; empty for now */
+/** @param {{at: string}} props `at`: the URL parameter; empty for the current state */
 export function TimePicker({ at }) {
   const timer = useRef(0);
   const moment = parsePointInTime(at);
@@ -21,7 +20,7 @@ export function TimePicker({ at }) {
     };
     if (text && validity.valid) timer.current = setTimeout(go, DEBOUNCE_MS);
   };
-  // who begins to type has the present moment to change
+  // prefill the current time on focus
   const begin = event => { if (!event.target.value) event.target.value = toInputValue(Date.now()).slice(0, 16); };
   const end = event => { if (!at && !timer.current) event.target.value = ''; };
   return html`<span class="row" id="when"><label class="choice">${t('past.at')}

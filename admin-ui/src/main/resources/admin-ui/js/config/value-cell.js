@@ -2,9 +2,9 @@ import { html } from '../../vendor/ui.js';
 import { formatNumber, t } from '../i18n.js';
 
 /**
- * A value in one line of a table, after what can be done with it.
- * @param {{of: string, entry: any, excerpt: [string, string, string]|null, differs: boolean, children?: any}} props `of`: whose it is, which narrow screens say; `excerpt`: null if
- *   it is no text
+ * A single-line value in a table cell, preceded by its actions.
+ * @param {{of: string, entry: any, excerpt: [string, string, string]|null, differs: boolean, children?: any}} props `of`: column name,
+ *   shown on narrow screens; `excerpt`: null for binary values
  */
 export function ValueCell({ of, entry, excerpt, differs, children }) {
   if (!entry) return html`<td class="side-value quiet" data-ns=${of}>–</td>`;

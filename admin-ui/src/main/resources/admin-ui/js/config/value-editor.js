@@ -1,4 +1,4 @@
-// The value of a key while somebody works on it.
+// The value editor and its toolbar.
 import { html, useEffect, useRef, useState } from '../../vendor/ui.js';
 import { t } from '../i18n.js';
 import { isText } from '../logic/draft.js';
@@ -10,9 +10,9 @@ import { Icon } from '../components/icon.js';
 import { toast } from '../state.js';
 import { FindingList } from './validation.js';
 
-/** Gives the element its text when it is new; afterwards the element is where the text lives. */
+/** Sets the text only on a new element. After that, the element owns the text. */
 function bind(element, ref, text, language, schema) {
-  if (!element) return; // called so before each drawing
+  if (!element) return; // ref callbacks receive null before each render
   if (ref.current !== element) element.value = text;
   ref.current = element;
   element.language = language;
@@ -22,7 +22,11 @@ function bind(element, ref, text, language, schema) {
 const Tool = ({ icon, label, id, act, pressed }) => html`<button type="button" class="plain" id=${id} title=${label} aria-label=${label} aria-pressed=${pressed}
   onClick=${act}><${Icon} name=${icon} /></button>`;
 
-/** @param schema of the key, if it has one @param editor is given the element @param onText,onContent told what the reader makes of the value */
+/**
+ * @param schema the key's JSON Schema, if any
+ * @param editor ref that receives the element
+ * @param onText,onContent called when the user changes the value
+ */
 export function ValueEditor({ name, draft, editor, format, schema, fixed, mayWrite, findings, onText, onContent }) {
   const [large, setLarge] = useState(false);
   const box = useRef(/** @type {any} */ (null));

@@ -1,4 +1,4 @@
-// The beginnings of the values in a list of keys.
+// Value previews for the key table.
 import { html, signal, useEffect, useMemo } from '../../vendor/ui.js';
 import * as api from '../api.js';
 import { formatNumber, t } from '../i18n.js';
@@ -8,12 +8,12 @@ import { isAudited } from './read-audit.js';
 const markOf = one => `${one.version} ${one.timeMs}`;
 
 /**
- * What is known of the values on a page, by key: each is asked for once, and again when it has changed. Where the audit trail tells
- * who reads values, a list reads none.
- * @param {any[]|undefined} keys as the server tells them @param {string|undefined} start the key before them
+ * Loads the values of the listed keys, once per version. Loads nothing if reads are audited.
+ * @param {any[]|undefined} keys key metadata in server order
+ * @param {string|undefined} start the key that precedes them
  */
 export function useValuePreviews(ns, keys, start) {
-  // a signal draws the cells anew, and not the whole table
+  // signals re-render only the cells, not the whole table
   const known = useMemo(() => ({ audited: signal(false), values: new Map(), count: signal(0) }), [ns]);
   useEffect(() => {
     let gone = false;
@@ -28,13 +28,13 @@ export function useValuePreviews(ns, keys, start) {
         known.count.value++;
       }
     };
-    ask().catch(() => {}); // the list asks again soon, and tells what fails
+    ask().catch(() => {}); // the table's own polling retries and reports errors
     return () => { gone = true; };
   }, [keys, known]);
   return known;
 }
 
-/** @param one of the list @param known what `useBriefs` has found */
+/** @param one key metadata @param known the result of `useValuePreviews` */
 export function ValuePreview({ one, known }) {
   const size = one.bytes === undefined ? '' : t('key.size', { n: formatNumber(one.bytes) });
   const { text, word } = (known.count.value && known.values.get(one.key)) || {};

@@ -1,12 +1,12 @@
-// Changes name the version that the reader has seen. Somebody may have been faster.
+// Detects writes that failed because of a concurrent update.
 import { currentValue } from '../hooks/live-values.js';
 
 const CHANGED_SINCE = 'urn:latchkey:problem:changed-since';
 
-/** Whether a change was refused because somebody was faster: of one key, or of several. @param {any} e */
+/** Whether an error is a version conflict, on one key or several. @param {any} e */
 export const isVersionConflict = e => e.status === 412 || e.body?.type === CHANGED_SINCE;
 
-/** Does it, or gives the version that is in the way. */
+/** Runs a change. On a version conflict, returns the current version as `inTheWay`. */
 export async function catchVersionConflict(ns, name, change) {
   try {
     return await change();

@@ -1,4 +1,4 @@
-// A list of versions, each with who, when, why, and what became of a short value.
+// List of versions with author, time, comment and, for short values, the change.
 import { html, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
 import { t } from '../i18n.js';
@@ -6,7 +6,7 @@ import { describeChange } from '../logic/preview.js';
 import { Age } from '../components/age.js';
 import { useLoadWhenVisible } from '../hooks/load-when-visible.js';
 
-/** @param ask for the value of a version and the one before, if they may be short */
+/** @param ask loads this version and the previous one; null if they are probably long */
 function Version({ revision, chosen, ask, onChoose }) {
   const [line, sides] = useLoadWhenVisible(ask);
   return html`<li ref=${line}><button type="button" aria-pressed=${chosen === undefined ? undefined : String(chosen === revision.version)} onClick=${onChoose}>
@@ -21,7 +21,7 @@ function Version({ revision, chosen, ask, onChoose }) {
 /** @param {{ns: string, name: string, revisions: any[], newest: any, most?: number, chosen?: number, onChoose: (version: number) => void}} props */
 export function VersionList({ ns, name, revisions, newest, most = Infinity, chosen, onChoose }) {
   const [asked] = useState(() => new Map());
-  /** Where the newest is long, the others are too; and each is asked for once. */
+  /** If the newest value is long, assume that older ones are too and do not load them. */
   const isShort = describeChange({ value: null }, newest) !== '' || !newest.version;
   const valueOf = one => one?.version === newest.version ? newest : one ? asked.get(one.version) ?? asked.set(one.version, api.revision(ns, name, one.version)).get(one.version) : { value: null };
   const sides = i => Promise.all([valueOf(revisions[i + 1]), valueOf(revisions[i])]);

@@ -1,6 +1,6 @@
-// CodeMirror in custom elements. Each lives in a shadow root, where its styles are constructed style sheets: in the
-// page itself they would be inline styles, which the Content-Security-Policy forbids.
-// It is larger than all the rest of a page, so it comes when there is somebody for whom a plain text is not enough.
+// CodeMirror wrapped in custom elements. Each uses a shadow root with constructed style sheets, because the Content Security Policy blocks
+// the inline styles that CodeMirror would otherwise add. The bundle is larger than the rest of the UI, so it loads only after the first
+// interaction.
 import { firstInteraction } from '../api.js';
 import { t } from '../i18n.js';
 
@@ -17,14 +17,14 @@ const LANGUAGES = {
   toml: m => m.StreamLanguage.define(m.toml), sh: m => m.StreamLanguage.define(m.shell),
 };
 
-/** The language of a key by its ending; keys without one are looked at. */
+/** Detects the language from the key's extension, or else from the content. */
 export function languageOf(key, text) {
   const ending = key.includes('.') ? key.split('.').at(-1).toLowerCase() : '';
   if (ending in LANGUAGES) return ending;
   return /^\s*[{[]/.test(text) ? 'json' : 'plain';
 }
 
-/** Made once, as languages are: CodeMirror keeps the style sheet of each for ever. */
+/** Created once, like the languages, because CodeMirror never removes an extension's style sheet. */
 let looks;
 const look = m => (looks ??= [
   m.syntaxHighlighting(m.HighlightStyle.define([
@@ -67,14 +67,14 @@ const look = m => (looks ??= [
   }),
 ]);
 
-/** What CodeMirror says itself, in the language of the page. */
+/** Translations of CodeMirror's built-in labels. */
 const phrases = () => ({
   '$ unchanged lines': t('diff.unchanged', { n: '$' }), Find: t('find.find'), Replace: t('find.replace'), next: t('find.next'),
   previous: t('find.previous'), all: t('find.all'), 'match case': t('find.case'), regexp: t('find.regexp'), 'by word': t('find.word'),
   replace: t('find.replace.one'), 'replace all': t('find.replace.all'), close: t('close'),
 });
 
-/** @param end how lines end: without it CodeMirror would take each kind for a newline, and the text would change */
+/** @param end line separator; without it, CodeMirror would normalize line endings and change the value */
 export const baseExtensions = (m, end) => [
   m.EditorState.lineSeparator.of(end), m.EditorState.phrases.of(phrases()),
   m.lineNumbers(), m.highlightSpecialChars(), m.drawSelection(), m.bracketMatching(), m.EditorView.lineWrapping,
@@ -101,7 +101,7 @@ export const createShadowRoot = host => {
   return { root, box };
 };
 
-/** What both classes share: a view that is made as soon as it can be, and let go with the element. */
+/** Base class that creates its view once CodeMirror has loaded and destroys it on disconnect. */
 export class CodeMirrorElement extends HTMLElement {
   /** @type {any} */
   view = null;
@@ -117,12 +117,12 @@ export class CodeMirrorElement extends HTMLElement {
   }
 
   /** @param {Bundle} _m @param {{root: ShadowRoot, box: HTMLElement}} _place @return {{destroy: () => void}} */
-  make(_m, _place) { throw new Error('each class makes its own'); }
+  make(_m, _place) { throw new Error('subclasses must implement make()'); }
 
   /** @return {string[]} */
   get plain() { return []; }
 
-  /** Shows the plain texts until CodeMirror is there: of two, the beginnings, with the lines that the other has not. */
+  /** Shows plain text until CodeMirror has loaded. For a diff, shows the first lines and highlights those missing from the other side. */
   sketch() {
     if (loaded || !this.isConnected) return;
     const { box } = createShadowRoot(this);
@@ -141,7 +141,7 @@ export class CodeMirrorElement extends HTMLElement {
     });
   }
 
-  /** Makes the view anew; of several calls in a row the last one counts. */
+  /** Re-creates the view. If calls overlap, the last one wins. */
   async show() {
     const mine = ++this.#turn;
     this.sketch();

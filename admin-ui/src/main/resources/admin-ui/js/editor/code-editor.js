@@ -1,10 +1,10 @@
-// An editor for one text.
+// The <code-editor> element.
 import { lineEnd } from '../logic/content.js';
 import { baseExtensions, languageExtension, loadCodeMirror, CodeMirrorElement } from './base.js';
 
 const MARK = '\uFEFF';
 
-/** The part in which two texts differ, so that the cursor stays where it is in the rest. */
+/** Returns the minimal replaced range, which preserves the cursor position outside it. */
 function difference(old, text) {
   let from = 0;
   while (from < old.length && from < text.length && old[from] === text[from]) from++;
@@ -14,7 +14,8 @@ function difference(old, text) {
 }
 
 /**
- * Types over what is chosen. Chromium would give the new text the colour of the old one by an inline style, which the policy of the page refuses.
+ * Replaces the selection on input. Chromium would otherwise copy the old text's color into an inline style, which violates the Content
+ * Security Policy.
  * @param {import('./base.js').Bundle} m
  */
 const typingOver = m => m.EditorView.domEventHandlers({
@@ -27,19 +28,19 @@ const typingOver = m => m.EditorView.domEventHandlers({
 });
 
 /**
- * An editor. A byte-order mark stays where it is, out of reach of the reader. Properties: `value` (setting it replaces the text), `language`, `schema` (offers names and values), `fixed` (nobody types). Attribute: `label`.
- * Event `edit`: the reader changed the text.
+ * A text editor that preserves a byte order mark but does not expose it for editing. Properties: `value`, `language`, `schema` (for
+ * completion) and `fixed` (read-only). Attribute: `label`. Dispatches `edit` when the user changes the text.
  */
 export class CodeEditor extends CodeMirrorElement {
-  /** Without the byte-order mark, which stands in `#start`. */
+  /** Excludes the byte order mark, which is stored in `#start`. */
   #text = '';
   #start = '';
   #language = 'plain';
-  /** The part of the view that can be exchanged while somebody types. */
+  /** Compartment that allows changing the language during editing. */
   #colours = /** @type {any} */ (null);
   #undoable = /** @type {any} */ (null);
   #completion = /** @type {any} */ (null);
-  /** As JSON; empty without one. */
+  /** Serialized JSON; empty if there is no schema. */
   #schema = '';
   #fixed = false;
   #awaited = false;
@@ -62,7 +63,7 @@ export class CodeEditor extends CodeMirrorElement {
 
   get plain() { return [this.#text]; }
 
-  /** Takes a text that somebody else wrote: undo brings back what the reader has changed, and not that. */
+  /** Applies a remote update without adding it to the undo history. */
   receive(text) { this.#replace(text, false); }
 
   #replace(value, byReader) {
@@ -74,7 +75,7 @@ export class CodeEditor extends CodeMirrorElement {
     if (!this.view || old === text) return;
     if (lineEnd(text) !== this.view.state.lineBreak) this.show();
     else {
-      // positions count a line end as one character
+      // CodeMirror counts a line separator as one position
       const changes = this.view.state.lineBreak === '\n' ? difference(old, text)
         : { from: 0, to: this.view.state.doc.length, insert: text };
       this.view.dispatch({ changes, annotations: this.#undoable.of(byReader) });
@@ -109,16 +110,16 @@ export class CodeEditor extends CodeMirrorElement {
     super.disconnectedCallback();
   }
 
-  /** As soon as there is something to type in. */
+  /** Focuses the editor, deferring until the view exists. */
   focus() {
     this.#awaited = !this.view;
     this.view?.focus();
   }
 
-  /** Opens the panel with which the reader searches the text. */
+  /** Opens the search panel. */
   find() { loadCodeMirror().then(m => this.view && m.openSearchPanel(this.view)); }
 
-  /** Shows what is wrong where. @param {{line: number, column: number, message: string}[]} found */
+  /** Displays validation errors. @param {{line: number, column: number, message: string}[]} found */
   set marks(found) {
     this.#marks = found;
     if (this.view) loadCodeMirror().then(m => this.#mark(m));
@@ -135,7 +136,7 @@ export class CodeEditor extends CodeMirrorElement {
     this.view.dispatch(m.setDiagnostics(this.view.state, marks));
   }
 
-  /** @param {{line: number, column: number}} place counted from 1 */
+  /** @param {{line: number, column: number}} place 1-based */
   goTo({ line, column }) {
     if (!this.view) return;
     const at = this.view.state.doc.line(Math.min(line, this.view.state.doc.lines));

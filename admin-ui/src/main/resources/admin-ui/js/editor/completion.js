@@ -1,11 +1,11 @@
-// What the JSON Schema of a key offers to somebody who writes its value.
+// Autocompletion based on the key's JSON Schema.
 import { jsonContext, yamlContext } from '../logic/cursor-context.js';
 import { membersAt, valuesAt } from '../logic/schema.js';
 
-/** Others need quotes in YAML. */
+/** Strings that need no quotes in YAML. */
 const PLAIN = /^(?!(?:true|false|null|yes|no|on|off|y|n)$)[a-z_][\w./ -]*$/i;
 
-/** Longer texts are only read for those who ask with Ctrl-Space. */
+/** Longer documents are completed only on Ctrl-Space. */
 const TEXT_MAX = 300_000;
 
 const WAYS = {
@@ -23,11 +23,11 @@ const optionsAt = (language, schema) => context => {
   const place = find(context.state.doc.toString(), context.pos);
   if (!place) return null;
   const members = place.isName ? membersAt(schema, place.path).filter(member => !place.names.has(member.name)) : [];
-  // an item of a YAML list looks like a name until its colon is written
+  // a YAML list item is indistinguishable from a name until its colon is typed
   const values = place.isName && (language === 'json' || members.length) ? [] : valuesAt(schema, place.path);
   const written = context.state.sliceDoc(place.from, context.pos);
   if (!written && !context.explicit && place.isName) return null;
-  if (place.to === context.pos && values.some(({ value }) => text(value) === written)) return null; // Enter means a new line then
+  if (place.to === context.pos && values.some(({ value }) => text(value) === written)) return null; // already complete, so Enter inserts a newline
   return {
     from: place.from, to: place.to,
     options: [

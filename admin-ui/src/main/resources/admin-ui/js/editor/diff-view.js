@@ -1,13 +1,13 @@
-// Two texts side by side.
+// The <diff-view> element.
 import { lineEnd } from '../logic/content.js';
 import { baseExtensions, languageExtension, CodeMirrorElement } from './base.js';
 
-/** Of a line in both classes, more or less. */
+/** Approximate line height. */
 const LINE_PX = 20;
 
 /**
- * Two texts side by side, old on the left. Property `texts`: {before, after, language}. Event `below`: how many changes lie below
- * what can be seen; `showNext()` shows the first of them, `showPrevious()` the last one above.
+ * Side-by-side diff with the old text on the left. Property `texts`: {before, after, language}. The `below` event reports the number of
+ * changes under the viewport.
  */
 class DiffView extends CodeMirrorElement {
   #texts = { before: '', after: '', language: 'plain' };
@@ -22,7 +22,7 @@ class DiffView extends CodeMirrorElement {
 
   make(m, { root, box }) {
     const { before, after, language } = this.#texts;
-    // texts that end their lines differently are compared so that it is seen
+    // if the line endings differ, split on LF only so that the CRs are visible
     const ends = new Set([before, after].filter(text => text.includes('\n')).map(lineEnd));
     const end = ends.size === 1 ? [...ends][0] : '\n';
     const side = (doc, label) => ({
@@ -35,15 +35,15 @@ class DiffView extends CodeMirrorElement {
       a: side(before, 'label-before'), b: side(after, 'label-after'), parent: box, root,
       highlightChanges: true, gutter: true, collapseUnchanged: { margin: 3, minSize: 6 },
     });
-    const tell = () => this.dispatchEvent(new CustomEvent('below', { detail: { below: this.#below().length, all: view.chunks.length } }));
-    const resized = new ResizeObserver(tell);
+    const update = () => this.dispatchEvent(new CustomEvent('below', { detail: { below: this.#below().length, all: view.chunks.length } }));
+    const resized = new ResizeObserver(update);
     resized.observe(box);
     resized.observe(view.dom);
-    box.addEventListener('scroll', tell, { passive: true });
+    box.addEventListener('scroll', update, { passive: true });
     return { view, box, destroy: () => { resized.disconnect(); view.destroy(); } };
   }
 
-  /** Where the changes begin, in pixels from the top of what can be seen. */
+  /** Offset of each change from the top of the viewport, in pixels. */
   #tops() {
     if (!this.view) return [];
     const { view, box } = this.view;
@@ -59,7 +59,7 @@ class DiffView extends CodeMirrorElement {
     if (last !== undefined) this.view.box.scrollBy({ top: last - 2 * LINE_PX });
   }
 
-  /** The first that begins below the second line that is seen. */
+  /** Scrolls to the first change that starts after the first few visible lines. */
   showNext() {
     const next = this.#tops().find(top => top > 3 * LINE_PX);
     if (next) this.view.box.scrollBy({ top: next - 2 * LINE_PX });

@@ -1,11 +1,11 @@
-// The elements that show texts, and a way to have them ready before the reader's first click.
+// Registers the editor elements and preloads CodeMirror.
 import { loadCodeMirror, createShadowRoot } from './base.js';
 import './diff-view.js';
 import { CodeEditor } from './code-editor.js';
 
 export { languageOf } from './base.js';
 
-/** An editor that nobody sees: what all of them need is made with the first. */
+/** Creates and discards a hidden editor to run CodeMirror's one-time initialization. */
 function warmUp(m) {
   const host = new CodeEditor();
   host.make(m, createShadowRoot(host)).destroy();
@@ -15,7 +15,7 @@ const whenIdle = globalThis.requestIdleCallback ?? (act => setTimeout(act, 200))
 
 let begun = false;
 
-/** Spares the reader's first click what can be done before it, a piece at a time, once. */
+/** Loads and initializes CodeMirror during idle time, so that the first key opens quickly. */
 export function loadWhenIdle() {
   if (begun) return;
   begun = true;

@@ -1,4 +1,4 @@
-// What has happened and the figures of the last hours, with one time for both.
+// The activity feed and metric charts, which share one time range.
 import { html } from '../../vendor/ui.js';
 import * as api from '../api.js';
 import { formatMinute, t } from '../i18n.js';
@@ -9,11 +9,11 @@ import { route, setQuery } from '../state.js';
 import { Timeline } from './timeline.js';
 
 const FIGURES_S = 10;
-/** As many as the server keeps, and fewer. */
+/** Preset ranges. The server retains six hours. */
 const HOURS = [1, 6];
 const FIGURES = ['commits', 'sessions', 'waiting'];
 
-/** Chooses a span, by hours or by times of day. */
+/** Selects a range by duration or by start and end time. */
 function RangePicker({ hours, span, whole, end, onChoose }) {
   const choose = (side, time) => {
     const at = time && latestTimeOfDay(time, end);
@@ -33,7 +33,7 @@ export function ActivityPanel() {
   const only = parseRange(query);
   const choose = span => setQuery({ span: rangeToQuery(span) }, true);
   const count = answer?.commits.length ?? 0;
-  // a server that has just begun has no figures yet
+  // a server that has just started has no samples
   const figures = answer?.toMs ? answer : { toMs: Date.now(), stepMs: 0 };
   const span = only ?? lastHours(figures, count, hours);
   return html`<div class="row"><h2>${t('timeline.title')}</h2><span class="spacer"></span>

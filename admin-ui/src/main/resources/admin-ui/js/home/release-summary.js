@@ -1,4 +1,4 @@
-// What a release changed: of a few keys their values, where these are short; of many how many they are.
+// Summarizes a release: the values of a few keys, if they are short, or else the number of keys.
 import { html } from '../../vendor/ui.js';
 import * as api from '../api.js';
 import { isAudited } from '../config/read-audit.js';
@@ -9,7 +9,7 @@ import { useLoadWhenVisible } from '../hooks/load-when-visible.js';
 
 const FEW = 3;
 const LETTERS = 80;
-/** By release, its keys with what became of them, null if deleted: a page that is opened again asks for nothing twice. @type {Map<string, Promise<[string, string|null][]|null>>} */
+/** Changes by release, cached across page visits. @type {Map<string, Promise<[string, string|null][]|null>>} */
 const cache = new Map();
 
 function nameOf(key) {
@@ -31,7 +31,7 @@ function cachedChanges(event) {
   return answer;
 }
 
-/** @param early whether its values are asked for before somebody touches the page */
+/** @param early whether to load the values before the first interaction */
 export function ReleaseSummary({ event, address, early }) {
   const [line, found] = useLoadWhenVisible(event.changed <= FEW ? () => (early ? Promise.resolve() : api.firstInteraction).then(() => cachedChanges(event)) : null);
   const names = event.changed > FEW ? t('timeline.keys', { n: formatNumber(event.changed), key: nameOf(event.keys[0]) }) : event.keys.map(nameOf).join(', ');

@@ -2,7 +2,7 @@ import { html } from '../../vendor/ui.js';
 import { formatNumber, t } from '../i18n.js';
 import { formatZxid } from '../logic/zxid.js';
 
-/** What those who know the protocol look at. */
+/** Protocol-level details of the connected server. */
 export function ServerDetails({ status }) {
   const facts = [
     ['fact.server', status.serverId],

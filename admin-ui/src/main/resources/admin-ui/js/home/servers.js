@@ -1,4 +1,4 @@
-// The servers of the cluster, and the changes that a reader can make: add, remove, hand leadership over.
+// The server table: add and remove members, and transfer leadership.
 import { html, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
 import { t } from '../i18n.js';
@@ -19,7 +19,7 @@ const question = (name, { serverId: id }) =>
 export function Servers({ status }) {
   const [dialog, setDialog] = useState(/** @type {{kind: string, version: number, server?: any}|null} */ (null));
   const close = () => setDialog(null);
-  /** With the version of the list that the reader has seen when he decided. */
+  /** Captures the displayed membership version, on which the change is conditional. */
   const open = (kind, server) => setDialog({ kind, server, version: status.membersVersion });
   const administer = usePermission('administer', 'server').allowed;
   return html`
@@ -61,13 +61,13 @@ function Actions({ s, leader, open }) {
     ${s.kind === 'NONE' ? button('servers.admit', 'add') : button('servers.remove', 'remove', true)}`;
 }
 
-/** @param server one that follows already without being a member; none for any */
+/** @param server a connected non-member to add; undefined to enter one manually */
 function AddServer({ server, version, members, onClose }) {
   const [id, setId] = useState(server?.serverId ?? '');
   const [address, setAddress] = useState('');
   const [kind, setKind] = useState('VOTER');
   const { submit, busy, error } = useSubmit(async () => {
-    // the server would take this for a change of that member's address
+    // the server would treat this as an address change of the existing member
     if (members.some(s => s.serverId === Number(id))) throw new Error(t('servers.add.taken', { id }));
     await api.putMember(id, version, { address: address.trim(), kind });
     toast(t('servers.add.done', { id }));

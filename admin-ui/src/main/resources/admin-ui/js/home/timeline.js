@@ -1,4 +1,4 @@
-// What has happened, newest first: releases, leaders, members, locks that were taken away.
+// The activity feed, newest first: releases, leader and membership changes, and force-releases.
 import { html, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
 import { formatRecent, t } from '../i18n.js';
@@ -11,10 +11,10 @@ import { ReleaseSummary } from './release-summary.js';
 
 const POLL_S = 3;
 const SHOWN = 30;
-/** Of which the page tells values at once: each is a request. */
+/** Number of releases whose values load immediately. Each costs a request. */
 const EARLY = 4;
 const SHOWN_MAX = 500;
-/** For those of a chosen time: all that the server tells at once. */
+/** The server's maximum page size, used when filtering by time. */
 const SEARCHED = 1000;
 const ICONS = { release: 'release', leader: 'leader', down: 'offline', up: 'server', joined: 'plus', left: 'close', started: 'refresh', lock: 'locks' };
 
@@ -33,7 +33,7 @@ function What({ event, early }) {
     ${event.kind === 'down' && event.seenBy && html` <span class="quiet">${t('timeline.seen', { n: event.seenBy.length, ids: event.seenBy.join(', ') })}</span>`}`;
 }
 
-/** @param {{span: import('../logic/time-range.js').Span|null}} props only what happened then */
+/** @param {{span: import('../logic/time-range.js').Span|null}} props `span` restricts the events to a time range */
 export function Timeline({ span }) {
   const [more, setLimit] = useState(SHOWN);
   const limit = span ? SEARCHED : more;
@@ -42,7 +42,7 @@ export function Timeline({ span }) {
   if (!answer) return html`<${Skeleton} />`;
   const events = answer.events.filter(event => !span || (event.timeMs >= span.from && event.timeMs <= span.to)).slice(0, SHOWN_MAX);
   const cut = span && answer.events.length === limit && answer.events.at(-1).timeMs > span.from;
-  /** Releases and locks are kept; the servers remember by themselves what happened to them. */
+  /** Release and lock events are persisted, but server events are held in memory since startup. */
   const unknown = !cut && answer.events.length < limit && answer.serversSinceMs > (span?.from ?? 0);
   const first = events.filter(event => event.kind === 'release').slice(0, EARLY);
   const since = unknown && html`<p class="quiet">${t('timeline.since', { time: formatRecent(answer.serversSinceMs) })}</p>`;

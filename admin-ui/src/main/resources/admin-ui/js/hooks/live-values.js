@@ -1,4 +1,4 @@
-// Keys and values that stay as the servers have them: read once, then kept true by events.
+// Hooks that load keys and values once and keep them current from the event stream.
 import { useEffect, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
 import { ABSENT } from '../logic/draft.js';
@@ -9,7 +9,7 @@ import { subscribe } from '../stream/subscribe.js';
 
 const RETRY_MS = 2000;
 
-/** Asks until there is an answer. A refusal is one; that nobody serves is none. */
+/** Retries after network and 5xx errors. Client errors are thrown. */
 async function retry(ask, signal) {
   for (;;) {
     try {
@@ -23,11 +23,11 @@ async function retry(ask, signal) {
 }
 
 /**
- * Reads whenever the stream says so.
- * @param read asks the server
- * @param onRead told the answer, and the changes that came while it was on its way
- * @param onChanges told of changes at any time
- * @param onRefusal told why there is no answer, and null when there is one
+ * Reloads whenever the stream requests a resync.
+ * @param read loads the data
+ * @param onRead called with the response and the changes that arrived during the request
+ * @param onChanges called for every batch of changes
+ * @param onRefusal called with the error, or null after a successful load
  */
 function keepInSync(ns, { read, onRead, onChanges, onRefusal }) {
   /** @type {{stop: AbortController, since: any[]}|null} */
@@ -53,7 +53,7 @@ function keepInSync(ns, { read, onRead, onChanges, onRefusal }) {
 }
 
 /**
- * The sorted names of a namespace's keys, null until they are there; and why the server does not tell them.
+ * Returns the sorted key names of a namespace (null while loading) and the load error.
  * @return {[string[]|null, Error|null]}
  */
 export function useKeys(ns) {
@@ -62,7 +62,7 @@ export function useKeys(ns) {
   useEffect(() => {
     if (!ns) return undefined;
     const { stop } = keepInSync(ns, {
-      // a namespace comes with its first key
+      // a namespace does not exist until its first key is published
       read: signal => api.keys(ns, signal).catch(e => { if (e.status === 404) return []; throw e; }),
       onRead: (keys, since) => setState({ ns, names: applyEvents(toKeyList(keys), since) }),
       onRefusal: error => setRefusal({ ns, error }),
@@ -77,7 +77,7 @@ export function useKeys(ns) {
   return [state.ns === ns ? state.names : null, refusal && refusal.ns === ns ? refusal.error : null];
 }
 
-/** A value as it is at this moment. */
+/** Loads the current version of a key, or ABSENT. */
 export const currentValue = (ns, name, signal) =>
   api.value(ns, name, signal).catch(e => { if (e.status === 404) return ABSENT; throw e; });
 
@@ -85,23 +85,23 @@ const valueOf = change => (change.deleted ? { ...ABSENT, zxid: change.zxid } : c
 const zxid = value => BigInt(value?.zxid ?? 0);
 
 /**
- * The newest version of a key that the page has heard of, ABSENT if there is none, null until it is known; and a way to add what
- * the page has heard by itself; and why the server does not tell it.
+ * Returns the newest known version of a key (null while loading, ABSENT if none), a function that records a version from a response, and
+ * the load error.
  * @return {[Version|null, (value: Version) => void, Error|null]}
  */
 export function useNewest(ns, name) {
   const [newest, setNewest] = useState(/** @type {Version|null} */ (null));
   const [refusal, setRefusal] = useState(/** @type {Error|null} */ (null));
   useEffect(() => {
-    const heard = changes => {
+    const applyChanges = changes => {
       const last = changes.findLast(change => change.key === name);
       if (last) setNewest(valueOf(last));
       return Boolean(last);
     };
     const { refresh, stop } = keepInSync(ns, {
       read: signal => currentValue(ns, name, signal),
-      onRead: (answer, since) => heard(since) || setNewest(answer),
-      onChanges: heard,
+      onRead: (answer, since) => applyChanges(since) || setNewest(answer),
+      onChanges: applyChanges,
       onRefusal: setRefusal,
     });
     refresh();

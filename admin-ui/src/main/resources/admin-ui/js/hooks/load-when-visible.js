@@ -1,9 +1,9 @@
 import { useEffect, useRef, useState } from '../../vendor/ui.js';
 
 /**
- * What is asked for one line of a long list as soon as the reader can see it: null until it is there, and if there is none.
- * @param {(() => Promise<any>)|null} ask null if there is nothing to ask
- * @return {[element: any, found: any]} the element of the line
+ * Loads data for a list item when it scrolls into view. The data is null until then.
+ * @param {(() => Promise<any>)|null} ask null to load nothing
+ * @return {[element: any, found: any]} a ref for the item, and the data
  */
 export function useLoadWhenVisible(ask) {
   const element = useRef(/** @type {any} */ (null));
@@ -14,7 +14,7 @@ export function useLoadWhenVisible(ask) {
     const observer = new IntersectionObserver(seen => {
       if (!seen.some(one => one.isIntersecting)) return;
       observer.disconnect();
-      ask().then(answer => gone || setFound(answer), () => {}); // the line says enough without
+      ask().then(answer => gone || setFound(answer), () => {}); // the data is optional
     });
     observer.observe(element.current);
     return () => { gone = true; observer.disconnect(); };

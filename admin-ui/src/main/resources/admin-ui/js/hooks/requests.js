@@ -1,15 +1,15 @@
-// Answers come when they like, and the reader may have gone on by then: each belongs to the question, or to nobody.
+// Request hooks that discard stale responses.
 import { useEffect, useRef, useState } from '../../vendor/ui.js';
 import { NetworkError } from '../api.js';
 import { t } from '../i18n.js';
 import { toast } from '../state.js';
 
-/** Who may not see something is not shown it a moment later. */
+/** Polling interval after a 403 response, since permissions rarely change. */
 const REFUSED_S = 60;
 
 /**
- * The newest answer of `ask`, asked again every `seconds` while the page is seen; `again()` asks at once. When `deps` change
- * the question is another one, and what was asked before is nobody's answer. Without `ask` there is no question. `at` tells when the answer came.
+ * Polls `ask` every `seconds` while the page is visible; `refresh()` polls immediately. When `deps` change, earlier responses are
+ * discarded. A null `ask` disables polling. `at` is the time of the response.
  */
 export function usePolled(ask, seconds, deps = []) {
   const question = JSON.stringify(deps);
@@ -38,8 +38,8 @@ export function usePolled(ask, seconds, deps = []) {
 }
 
 /**
- * What a form does when it is sent: `act` asks the server, and `done` gets the answer if the form is still there; it must not
- * close or change what the reader has opened since. A failure is told in any case.
+ * Handles a form submission. `act` sends the request. `done` receives the response only if the form is still mounted, so it cannot affect
+ * a dialog opened later. Errors are always reported.
  */
 export function useSubmit(act, done) {
   const [state, setState] = useState({ busy: false, error: /** @type {Error|null} */ (null) });

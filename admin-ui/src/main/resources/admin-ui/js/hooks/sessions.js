@@ -1,4 +1,4 @@
-// Who is connected, for pages that name them.
+// Session lookup for pages that display client names.
 import { useMemo } from '../../vendor/ui.js';
 import * as api from '../api.js';
 import { usePolled } from './requests.js';
@@ -6,7 +6,7 @@ import { usePermission } from './permission.js';
 
 const POLL_S = 10;
 
-/** The sessions by id; none for those who may not know who is connected. @return {Map<string, import('../logic/instance-names.js').Session>} */
+/** Returns the sessions by ID. The map is empty if the user may not view them. @return {Map<string, import('../logic/instance-names.js').Session>} */
 export function useSessions() {
   const mayRead = usePermission('read', 'server').allowed;
   const { answer } = usePolled(mayRead ? api.sessions : null, POLL_S, [mayRead]);

@@ -1,4 +1,4 @@
-// Clients that wait for each other in a circle, drawn as one, with a way out.
+// Deadlocks, each with a diagram of its wait cycle and an action that breaks it.
 import { html } from '../../vendor/ui.js';
 import * as api from '../api.js';
 import { formatNumber, t } from '../i18n.js';
@@ -15,7 +15,7 @@ const LETTERS = 22;
 const short = text => (text.length > LETTERS ? `${text.slice(0, LETTERS - 1)}…` : text);
 const nameOf = one => one.owner || one.session;
 
-/** Each arrow leads to who holds the lock that is written at it. */
+/** Each arrow points from a waiter to the holder of the labeled lock. */
 function CycleDiagram({ cycle }) {
   const points = cycleLayout(cycle.length, ROOM);
   const text = cycle.map(one => t('deadlock.waits', { owner: nameOf(one), name: one.waitsFor.name })).join('; ');
@@ -27,7 +27,7 @@ function CycleDiagram({ cycle }) {
   </svg>`;
 }
 
-/** @param name of who waits @param next who waits for what he holds */
+/** @param name the waiter @param next the client that waits for this waiter's lock */
 function WaitRow({ one, name, next, answer, at, onTake }) {
   const { waitsFor } = one;
   const take = () => onTake({ lock: waitsFor, entry: { entry: waitsFor.entry, token: waitsFor.token, owner: one.owner, session: one.session }, held: false });
@@ -40,7 +40,7 @@ function WaitRow({ one, name, next, answer, at, onTake }) {
       aria-label=${`${t('deadlock.end')} ${nameOf(one)}`}>${t('deadlock.end')}</button>`}</td></tr>`;
 }
 
-/** The deadlocks of one kind, under their banner. */
+/** Either the certain or the possible deadlocks, with a banner. */
 function Cycles({ certain, sessions, answer, at, onTake }) {
   const cycles = answer.deadlocks.filter(deadlock => Boolean(deadlock.certain) === certain).map(deadlock => withOwnerLabels(deadlock.cycle, sessions));
   if (cycles.length === 0) return null;
@@ -53,7 +53,7 @@ function Cycles({ certain, sessions, answer, at, onTake }) {
     </table><${CycleDiagram} cycle=${cycle} /></div>`)}`;
 }
 
-/** Renders nothing without deadlocks. @param sessions by id @param onTake receives the wait to end; absent without permission */
+/** Renders nothing without deadlocks. @param sessions sessions by ID @param onTake called with the request to cancel; absent without permission */
 export function Deadlocks({ sessions, onTake }) {
   const { answer, at } = usePolled(api.deadlocks, 1);
   if (!answer || answer.deadlocks.length === 0) return null;

@@ -1,4 +1,4 @@
-// One lock with its whole queue.
+// One lock with its holders and its full queue.
 import { html, useEffect, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
 import { formatNumber, t } from '../i18n.js';

@@ -1,4 +1,4 @@
-// All locks that are in use, for somebody who looks for the one that blocks.
+// All locks that are held or requested.
 import { html, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
 import { formatDateTime, formatNumber, t } from '../i18n.js';
@@ -19,12 +19,12 @@ import { TableHead, HeldSince, LockKind } from './shared.js';
 
 const SHOWN = 200;
 const PLACES = 3;
-/** In which it is shown how many waited. */
+/** Time range of the contention chart. */
 const HOURS = 6;
-/** What is searched when there is a filter: as much as the server tells at once. */
+/** The server's maximum page size, used when filtering. */
 const SEARCHED = { locks: 1000, places: 100 };
 
-/** Of a long queue the first, and those whom the reader looks for. */
+/** The number of waiters, with the first few and those that match the filter. */
 const Waiting = ({ lock }) => (lock.waiting === 0 ? html`<span class="quiet">–</span>` : html`${formatNumber(lock.waiting)}
   <span class="quiet small"> ${shortNames(lock.queue).join(', ')}</span>`);
 
@@ -41,7 +41,7 @@ function Row({ lock, answer, at, onTake }) {
   </tr>`;
 }
 
-/** The last of those locks that were taken away from their holders; nothing while there are none. */
+/** Recent force-releases. Renders nothing if there are none. */
 function ForcedReleases() {
   const { answer } = usePolled(api.forcedReleases, 5);
   if (!answer || answer.forcedReleases.length === 0) return null;
@@ -74,7 +74,7 @@ function Table({ answer, at, filter, sessions, onTake }) {
   </section>`;
 }
 
-/** How many have waited for locks in the last hours. */
+/** Chart of the number of lock waiters. */
 function Contention() {
   const { answer } = usePolled(api.metrics, 10);
   if (!answer?.waiting.some(n => n > 0)) return null;

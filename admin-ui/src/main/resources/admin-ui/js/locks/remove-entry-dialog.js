@@ -1,4 +1,4 @@
-// Taking a place in a lock's queue away from whom it belongs to, with a reason.
+// Force-releases a lock or removes a waiter. A reason is required.
 import { html, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
 import { t } from '../i18n.js';

@@ -1,4 +1,4 @@
-// What the lists of locks have in common.
+// Components shared by the lock tables.
 import { html } from '../../vendor/ui.js';
 import { formatRecent, t } from '../i18n.js';
 import { Age } from '../components/age.js';
@@ -8,14 +8,15 @@ export const LockKind = ({ lock }) => {
   return lock.kind === 'OTHER' ? html` <span class="badge flat">${t('locks.other')}</span>` : null;
 };
 
-/** @param names keys of the dictionaries, behind `locks.` @param last of the column with the buttons */
+/** @param names message keys, without the `locks.` prefix @param last heading of the actions column */
 export const TableHead = ({ names, last }) => html`<thead><tr>
   ${names.map(x => html`<th scope="col">${t(`locks.${x}`)}</th>`)}
   ${last && html`<th scope="col"><span class="unseen">${last}</span></th>`}</tr></thead>`;
 
 /**
- * Since when somebody holds a lock. A server that has started since only knows that it was before.
- * @param answer of the server, with its clock @param at the reader's clock then
+ * When a lock was granted. A server that started after the grant knows only an upper bound.
+ * @param answer the response, which includes the server time
+ * @param at browser time of the response
  */
 export function HeldSince({ entry, answer, at }) {
   if (entry.heldSinceMs) return html`<${Age} ms=${entry.heldSinceMs} now=${answer.nowMs} at=${at} />`;

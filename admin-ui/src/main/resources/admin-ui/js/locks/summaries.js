@@ -1,4 +1,4 @@
-// Locks in sentences, for somebody who wants to know who blocks whom.
+// One-line summaries of locks and deadlocks.
 import { html } from '../../vendor/ui.js';
 import { formatDuration, formatNumber, t } from '../i18n.js';
 
@@ -11,10 +11,10 @@ function holderText({ lock, holders, now }) {
   return values.time ? t('locks.told.since', values) : t('locks.told.has', values);
 }
 
-/** @param holders as people know them @param now by the server's clock */
+/** @param holders with display names @param now server time */
 export const LockSummary = ({ lock, holders, now }) => html`<h2 id="told" class="verdict">${
   t(lock.waiting ? 'locks.told.waiting' : 'locks.told.alone', { who: holderText({ lock, holders, now }), n: formatNumber(lock.waiting) })}</h2>`;
 
-/** @param {{names: string[]}} props who waits, each for the next, and the last for the first */
+/** @param {{names: string[]}} props each client waits for the next, and the last for the first */
 export const DeadlockSummary = ({ names }) => html`<h2>${names.length === 2 ? t('deadlock.two', { one: names[0], two: names[1] })
   : t('deadlock.circle', { names: [...names, names[0]].join(' → ') })}</h2>`;

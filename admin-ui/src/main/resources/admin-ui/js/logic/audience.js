@@ -1,18 +1,18 @@
-// To whom a change goes first.
+// Gray release audiences.
 
-/** What somebody has chosen so far. @typedef {{percent: string, labels: Record<string, string>, addresses: string}} Choice */
-/** As the API takes it. @typedef {{percent: number, labels: Record<string, string>, addresses: string[]}} Audience */
+/** The state of the audience form. @typedef {{percent: string, labels: Record<string, string>, addresses: string}} Choice */
+/** An audience in API form. @typedef {{percent: number, labels: Record<string, string>, addresses: string[]}} Audience */
 
 /** @type {Choice} */
 export const NOTHING_CHOSEN = { percent: '', labels: {}, addresses: '' };
 
-/** With which a choice begins. @type {Choice} */
+/** The initial selection. @type {Choice} */
 export const ONE_IN_TEN = { percent: '10', labels: {}, addresses: '' };
 
-/** When somebody has unticked the last. @type {Choice} */
+/** The selection after the last instance is cleared. @type {Choice} */
 export const NOBODY = { percent: '0', labels: {}, addresses: '' };
 
-/** @param {Choice|null} choice null for all */
+/** @param {Choice|null} choice null for all instances */
 export const isNobody = choice => choice?.percent === '0';
 
 /** @type {Audience} */
@@ -29,21 +29,27 @@ export const audienceOf = ({ percent, labels, addresses }) => ({
 export const choiceOf = ({ percent, labels, addresses }) =>
   ({ percent: percent === 100 ? '' : String(percent), labels, addresses: addresses.join(' ') });
 
-/** Whether these are all applications. @param {Audience} audience */
+/** Whether the audience has no restrictions. @param {Audience} audience */
 export const isEverybody = ({ percent, labels, addresses }) => percent === 100 && !Object.keys(labels).length && !addresses.length;
 
-/** In a few signs. @param {Audience} audience */
+/** @param {Audience} audience */
 export const describeAudience = ({ percent, labels, addresses }) => [
   ...(percent < 100 ? [`${percent} %`] : []), ...Object.entries(labels).map(([name, value]) => `${name}=${value}`), ...addresses,
 ].join(', ');
 
 /** @typedef {{address: string, labels: Record<string, string>}} Instance */
 
-/** @param {Choice} choice that names no percentage and no network @param {Instance} one */
+/** @param {Choice} choice without a percentage or CIDR block @param {Instance} one */
 const fits = ({ labels, addresses }, one) =>
   Object.entries(labels).every(([name, value]) => one.labels[name] === value) && (!addresses || addresses.split(' ').includes(one.address));
 
-/** Some instances with all that have the same addresses and labels as one of them. @template {Instance} T @param {T[]} some @param {T[]} all @return {T[]} */
+/**
+ * Adds the instances that have the same address and labels as a selected one.
+ * @template {Instance} T
+ * @param {T[]} some
+ * @param {T[]} all
+ * @return {T[]}
+ */
 export function withTwins(some, all) {
   const looks = (/** @type {T} */ one) => JSON.stringify([one.address, Object.entries(one.labels).sort()]);
   const known = new Set(some.map(looks));
@@ -51,10 +57,10 @@ export function withTwins(some, all) {
 }
 
 /**
- * The rule for some of the instances, since the servers know applications by rules: the shortest that is for these alone, otherwise the narrowest.
- * `others` would get it too: they have the same addresses and labels.
+ * Derives the shortest rule that matches only the selected instances, or else the narrowest. `others` lists the additional matches.
  * @template {Instance} T
- * @param {T[]} chosen @param {T[]} all
+ * @param {T[]} chosen
+ * @param {T[]} all
  * @return {{choice: Choice, others: T[]}}
  */
 export function ruleFor(chosen, all) {

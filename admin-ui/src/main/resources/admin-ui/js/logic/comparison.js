@@ -1,14 +1,17 @@
-// Several namespaces side by side, as test, staging and production.
+// Compares the values of several namespaces.
 import { isText, sameContent } from './draft.js';
 import { naturalSortKey } from './keys.js';
 
 /** @typedef {import('./draft.js').Version & {key: string, bytes?: number}} Entry */
-/** `entries`: of each side, if it has the key. @typedef {{key: string, differs: boolean, entries: (Entry|undefined)[]}} Row */
+/**
+ * `entries` has one element per namespace, undefined where the key is missing.
+ * @typedef {{key: string, differs: boolean, entries: (Entry|undefined)[]}} Row
+ */
 
-/** Whether two sides of a row are as one. @param {Entry|undefined} a @param {Entry|undefined} b */
+/** Whether both entries are missing or have the same content. @param {Entry|undefined} a @param {Entry|undefined} b */
 export const sameEntry = (a, b) => (a && b ? sameContent(a, b) : a === b);
 
-/** @param {Entry[][]} sides @return {Row[]} in the order of people */
+/** @param {Entry[][]} sides @return {Row[]} in natural key order */
 export function compareEntries(...sides) {
   /** @type {Map<string, (Entry|undefined)[]>} */
   const found = new Map();
@@ -22,11 +25,11 @@ export function compareEntries(...sides) {
     .sort((a, b) => (a.order < b.order ? -1 : 1)).map(({ row }) => row);
 }
 
-/** What is shown of a line before its first difference, of all sides together, and of the difference. */
+/** Excerpt limits: the context before a difference, shared by all columns, and the length of each part. */
 const HEADS_MAX = 32;
 const PART_MAX = 160;
 
-/** @param {number} sides so many share the room @param {string} line @param {number} from @param {number} to @return {[string, string, string]} */
+/** @param {number} sides number of columns @param {string} line @param {number} from @param {number} to @return {[string, string, string]} */
 function parts(sides, line, from, to) {
   const letters = Math.floor(HEADS_MAX / sides);
   const head = from > letters ? `…${line.slice(from - letters, from)}` : line.slice(0, from);
@@ -34,7 +37,7 @@ function parts(sides, line, from, to) {
 }
 
 /**
- * The line in which texts begin to differ, as each has it: what stands before the difference, the difference, what follows.
+ * Returns the first differing line of each text as [prefix, difference, suffix].
  * @param {string[]} texts
  * @return {[string, string, string][]}
  */
@@ -48,7 +51,7 @@ export function firstDifference(...texts) {
     return text.slice(start, end < 0 ? undefined : end);
   });
   const at = from - start;
-  if (lines.every(line => line === lines[0])) { // one of them ends here, and others go on in the next line
+  if (lines.every(line => line === lines[0])) { // one text ends here, and the others continue on the next line
     return texts.map(text => parts(texts.length, lines[0] + text.slice(from).replace('\n', '⏎').split('\n')[0], at, Infinity));
   }
   let tail = 0;
@@ -56,10 +59,10 @@ export function firstDifference(...texts) {
   return lines.map(line => parts(texts.length, line, at, line.length - tail));
 }
 
-/** The first line that says something. @param {string} text */
+/** Returns the first non-blank line. @param {string} text */
 export const firstLine = text => text.trimStart().split('\n', 1)[0].slice(0, PART_MAX);
 
-/** What a row shows of each side; null for bytes that are no text. @param {Row} row @return {([string, string, string]|null)[]} */
+/** Returns the excerpt for each column, or null for binary values. @param {Row} row @return {([string, string, string]|null)[]} */
 export function excerpts({ entries }) {
   const there = /** @type {Entry[]} */ (entries.filter(Boolean));
   if (!there.every(isText)) return entries.map(() => null);

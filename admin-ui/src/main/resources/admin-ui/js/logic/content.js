@@ -1,4 +1,4 @@
-// Values as the API writes them: text, or base64 for bytes that are no text.
+// Values in API form: UTF-8 text, or base64 for binary content.
 
 /** @typedef {{value: string, encoding: string}} Content */
 
@@ -20,7 +20,7 @@ export function toBase64(bytes) {
 /** @param {Uint8Array} bytes @return {Content} */
 export function fromBytes(bytes) {
   try {
-    // a byte-order mark is a part of the value
+    // the byte order mark is part of the value
     return { value: new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(bytes), encoding: 'utf-8' };
   } catch {
     return { value: toBase64(bytes), encoding: 'base64' };
@@ -28,7 +28,7 @@ export function fromBytes(bytes) {
 }
 
 /**
- * How lines end: as they all do, or with the newline alone; then any other carriage return is a character that is shown.
+ * Returns CRLF if every line ends with it, and otherwise LF, in which case carriage returns are displayed.
  * @param {string} text
  */
 export const lineEnd = text => (/\r\n/.test(text) && !/[^\r]\n|^\n/.test(text) ? '\r\n' : '\n');

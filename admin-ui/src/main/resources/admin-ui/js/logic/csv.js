@@ -1,6 +1,6 @@
-// Tables as files: for spreadsheets, and for programs.
+// CSV and JSON Lines export.
 
-/** Spreadsheets take a cell that begins so for a formula, which somebody else may have written. */
+/** Spreadsheets evaluate cells with these prefixes as formulas (CSV injection). */
 const FORMULA = /^[=+\-@\t\r]/;
 
 /** @param {string} text */
@@ -9,7 +9,7 @@ function cell(text) {
   return /[",;\r\n]/.test(harmless) ? `"${harmless.replaceAll('"', '""')}"` : harmless;
 }
 
-/** With the byte-order mark by which Excel knows UTF-8. @param {string[][]} rows the first is the heading */
+/** Includes a byte order mark so that Excel detects UTF-8. @param {string[][]} rows the first row is the header */
 export const toCsv = rows => `\ufeff${rows.map(row => `${row.map(cell).join(',')}\r\n`).join('')}`;
 
 /** @param {object[]} records */
@@ -18,7 +18,7 @@ export const toJsonLines = records => records.map(record => `${JSON.stringify(re
 /** @param {number} n */
 const two = n => String(n).padStart(2, '0');
 
-/** A moment by the reader's clock, in a form that spreadsheets know for a time in every language. @param {number} ms */
+/** Formats a local time in a form that spreadsheets parse in every locale. @param {number} ms */
 export function sortableTime(ms) {
   const at = new Date(ms);
   return `${at.getFullYear()}-${two(at.getMonth() + 1)}-${two(at.getDate())} ${two(at.getHours())}:${two(at.getMinutes())}:${two(at.getSeconds())}`;

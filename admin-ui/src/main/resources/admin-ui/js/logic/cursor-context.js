@@ -1,21 +1,25 @@
-// Where in a JSON or YAML text somebody types, also while it is half written.
+// Determines the cursor's context in a JSON or YAML document, which may be incomplete.
 
-/** A step into an array, whichever of its items it is. */
+/** Path step for any array item. */
 export const ITEM = Symbol('item');
 
 /** @typedef {(string|typeof ITEM)[]} Path */
 /**
- * Where `from` to `to` stands now, may stand the name of a member (`isName`) of what `path` leads to, or else the value that `path`
- * leads to. `names` are those that are there already; after `named` comes a colon.
+ * The range `from` to `to` holds a member name of the object at `path` if `isName`, and otherwise the value at `path`. `names` lists the
+ * existing members; `named` is set if a colon follows.
  * @typedef {{path: Path, names: Set<string>, isName: boolean, from: number, to: number, named: boolean}} Place
  */
 
-/** Longer ones are no names. */
+/** Maximum length of a member name. */
 const NAME_MAX = 400;
-/** Nobody writes what is deeper by hand. */
+/** Maximum nesting depth. */
 const DEPTH_MAX = 200;
 
-/** @param {string} text @param {number} at where it begins with a quote @return {number} behind it, or where the line ends */
+/**
+ * @param {string} text
+ * @param {number} at position of the opening quote
+ * @return {number} the position after the closing quote, or the end of the line
+ */
 function endOfString(text, at) {
   let i = at + 1;
   while (i < text.length && text[i] !== '"' && text[i] !== '\n') i += text[i] === '\\' ? 2 : 1;
@@ -30,7 +34,7 @@ function endOfToken(text, at) {
   return i;
 }
 
-/** @param {string} token a string, perhaps without its end */
+/** @param {string} token a string literal, possibly unterminated */
 function nameOf(token) {
   try {
     return String(JSON.parse(token));
@@ -39,7 +43,7 @@ function nameOf(token) {
   }
 }
 
-/** An object, an array, or the document. `inside`: the path to what comes next. */
+/** An object, an array or the document. `inside` is the path of the next value. */
 class Frame {
   /** @type {Set<string>} */
   names = new Set();
@@ -100,12 +104,12 @@ export function jsonContext(text, pos) {
   return place;
 }
 
-/** What the lines of a YAML document lie in, by their indents. */
+/** Tracks YAML nesting by indentation. */
 class Outline {
   /** @type {{indent: number, isItem: boolean, path: Path, names: Set<string>}[]} */
   levels = [{ indent: -1, isItem: false, path: [], names: new Set() }];
 
-  /** What something at a column belongs to. Items may be as far left as the name of their array. @param {number} column */
+  /** Returns the parent of a node at a column. List items may have the same indentation as their key. @param {number} column */
   above(column, isItem = false) {
     const at = this.levels.findLastIndex(level => level.indent < column || (isItem && !level.isItem && level.indent === column));
     return { at, ...this.levels[at] };
@@ -122,12 +126,13 @@ class Outline {
 const KEY = /^("(?:[^"\\]|\\.)*"|'[^']*'|[^\s#&*!|>'"%@`{}[\],](?:[^:#]|:(?=\S))*?)\s*:(?=\s|$)/;
 const BLOCK = /^\s*[|>][-+\d]*\s*$/;
 
-/** Without a remark behind it. @param {string} text */
+/** Strips a trailing comment. @param {string} text */
 const bare = text => text.slice(0, /\s#/.exec(text)?.index).trimEnd();
 
 /**
- * What a line says: the columns of its dashes, where its own text begins, and the name in it.
- * @param {string} line @param {number} begin
+ * Parses a line into the columns of its dashes, the start of its content, and its key.
+ * @param {string} line
+ * @param {number} begin
  */
 function partsOf(line, begin) {
   const dashes = [];
@@ -140,7 +145,14 @@ function partsOf(line, begin) {
   return { dashes, column, name: quoted.replace(/^(["'])(.*)\1$/, '$2'), colon: whole && column + whole.length, nameEnd: column + quoted.length };
 }
 
-/** The place in a line, by columns. @param {ReturnType<typeof partsOf>} parts @param {string} line @param {number} at @param {Outline} outline @return {Place|null} */
+/**
+ * Returns the context within a line, with positions as columns.
+ * @param {ReturnType<typeof partsOf>} parts
+ * @param {string} line
+ * @param {number} at
+ * @param {Outline} outline
+ * @return {Place|null}
+ */
 function placeIn({ column, name, colon, nameEnd }, line, at, outline) {
   const { path, names } = outline.above(column);
   if (at < column) return null;
@@ -150,10 +162,10 @@ function placeIn({ column, name, colon, nameEnd }, line, at, outline) {
   return from === colon ? null : { path: [...path, name], names, isName: false, from, to: Math.max(at, bare(line).length), named: false };
 }
 
-/** Of documents in block style, as people write them. @param {string} text @param {number} pos @return {Place|null} */
+/** Supports block style only. @param {string} text @param {number} pos @return {Place|null} */
 export function yamlContext(text, pos) {
   let outline = new Outline();
-  /** Lines that are deeper belong to a text. */
+  /** Lines with greater indentation belong to a block scalar. */
   let block = Infinity;
   /** @type {Place|null} */
   let place = null;

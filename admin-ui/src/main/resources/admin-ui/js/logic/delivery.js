@@ -1,12 +1,13 @@
-// How far a change has come, as people are told.
+// Summaries of delivery reports.
 
 /**
  * @typedef {'applied'|'unconfirmed'|'gray'|'pending'|'restart'|'refused'|'overridden'|'offline'} State
- * @typedef {{key: string, release: number, value?: string}} GrayValue of a key that a client has by a gray release
- * @typedef {{state: string, zxid: string, application: string, instance: string, address: string, labels: Record<string, string>, grayValues?: GrayValue[]}} Client
+ * @typedef {{key: string, release: number, value?: string}} GrayValue a value that an instance received from a gray release
+ * @typedef {{state: string, zxid: string, application: string, instance: string, address: string, labels: Record<string, string>,
+ *   grayValues?: GrayValue[]}} Client
  */
 
-/** In the order in which the bar has them; servers of later releases may know more. @type {State[]} */
+/** In progress bar order. Newer servers may report additional states. @type {State[]} */
 export const STATES = ['applied', 'unconfirmed', 'gray', 'pending', 'restart', 'refused', 'overridden', 'offline'];
 
 /** Whether the client has bound the published value, confirmed or not. @param {{state: string}} client */
@@ -16,8 +17,8 @@ export const hasPublished = ({ state }) => state === 'applied' || state === 'unc
 export const isKnownState = state => /** @type {string[]} */ (STATES).includes(state);
 
 /**
- * How many clients are in each state that any is in. States that this page does not know come last.
- * @param {Record<string, any>} report a count by the name of each state, and `clients`
+ * Returns the non-zero instance count of each state, with unknown states last.
+ * @param {Record<string, any>} report a count per state, and `clients`
  * @return {[state: string, n: number][]}
  */
 export function countByState(report) {
@@ -30,15 +31,15 @@ export function countByState(report) {
 /** @param {Record<string, any>} report */
 export const totalCount = report => countByState(report).reduce((sum, [, n]) => sum + n, 0);
 
-/** A value that fits into a sentence. */
+/** Maximum length of an inline value. */
 const SHORT = 40;
 
-/** @param {{value?: string|null, encoding?: string}|undefined} content @return {string} empty if it is too long, or no text */
+/** @param {{value?: string|null, encoding?: string}|undefined} content @return {string} empty if the value is too long or binary */
 export const inlineValue = content => (typeof content?.value === 'string' && content.encoding !== 'base64' && content.value.length <= SHORT && !/[\n\r\0]/.test(content.value)
   ? content.value : '');
 
 /**
- * Those who have another value by a gray release, by release; of two that are for the same client, the one that counts. Most first.
+ * Groups the instances on a gray value by their effective release, largest group first.
  * @param {Client[]} clients
  * @return {{release: number, n: number, value?: string}[]}
  */
@@ -47,7 +48,7 @@ export function groupByGrayRelease(clients) {
   const all = new Map();
   for (const { state, grayValues = [] } of clients) {
     if (state !== 'gray' || !grayValues.length) continue;
-    // of several keys there is no single value to name
+    // with several keys, there is no single value to show
     const { release, value } = grayValues[0];
     const group = all.get(release) ?? { release, n: 0, value };
     all.set(release, { release, n: group.n + 1, value: grayValues.length === 1 && group.value === value ? value : undefined });
@@ -56,27 +57,28 @@ export function groupByGrayRelease(clients) {
 }
 
 /**
- * The gray releases that count more than one of them for a key that both have: who gets both has the value of those.
+ * Returns the gray releases that share a key with `release` and take precedence over it.
  * @template {{number: number, priority: number, keys: {key: string}[]}} T
- * @param {T} release @param {T[]} all
+ * @param {T} release
+ * @param {T[]} all
  * @return {T[]}
  */
 export const overridingReleases = (release, all) => all.filter(other => (other.priority - release.priority || other.number - release.number) > 0
   && other.keys.some(({ key }) => release.keys.some(one => one.key === key)));
 
 /**
- * The version of a key that a client has, by the last transaction that it has taken; null if that is older than the history.
+ * Returns the version of a key as of an instance's last zxid, or null if that predates the history.
  * @param {{zxid: string, version: number}[]} revisions newest first
  * @param {string} zxid
  */
 export const heldVersion = (revisions, zxid) => revisions.find(revision => BigInt(revision.zxid) <= BigInt(zxid))?.version ?? null;
 
-/** Those who follow one of these keys. @template {{prefix: string}} T @param {T[]} clients @param {string[]} keys @return {T[]} */
+/** Returns the clients that subscribe to any of the keys. @template {{prefix: string}} T @param {T[]} clients @param {string[]} keys @return {T[]} */
 export const subscribersOf = (clients, keys) => clients.filter(({ prefix }) =>
   keys.some(key => !prefix || key === prefix || key.startsWith(`${prefix}/`)));
 
 /**
- * The labels that clients have, with their values, so that people can choose among them.
+ * Returns the label names and values in use, sorted.
  * @param {Client[]} clients
  * @return {[name: string, values: string[]][]}
  */

@@ -1,19 +1,19 @@
-// What a reader makes of a value. `base` is the version that was shown to him: his change names it, whatever comes meanwhile.
+// An edited value. `base` is the version that the user saw, on which publishing is conditional.
 import { merge } from './merge.js';
 
 /** @typedef {import('./content.js').Content} Content */
 /**
- * A version of a key; 0 if there is none.
+ * A version of a key. Version 0 means that the key does not exist.
  * @typedef {Content & {version: number, zxid?: string, author?: string, comment?: string, timeMs?: number}} Version
  */
 /** @typedef {Content & {base: Version}} Draft */
 
-/** A key that is not there. @type {Version} */
+/** @type {Version} */
 export const ABSENT = { version: 0, value: '', encoding: 'utf-8' };
 
 /**
- * Whether people can read and edit it. Bytes that happen to be UTF-8 are no text if there is a NUL: an editor that shows
- * many of these takes all memory.
+ * Whether a value is editable text. Valid UTF-8 that contains NUL is treated as binary, because rendering many NULs exhausts the editor's
+ * memory.
  * @param {Content} content
  */
 export const isText = content => content.encoding !== 'base64' && !content.value.includes('\0');
@@ -28,14 +28,14 @@ export const isEdited = draft => !sameContent(draft, draft.base);
 export const withContent = (draft, content) => ({ base: draft.base, value: content.value, encoding: content.encoding });
 
 /**
- * Somebody else's version, on which the reader wants to build: with his own value ...
+ * Rebases a draft on a concurrent version, keeping the draft's value.
  * @param {Draft} draft
  * @param {Version} theirs
  * @return {Draft}
  */
 export const keepMine = (draft, theirs) => ({ ...draft, base: theirs });
 /**
- * ... or with the changes of both, where all three are texts.
+ * A three-way merge requires three text values.
  * @param {Draft} draft
  * @param {Version} theirs
  */

@@ -1,6 +1,6 @@
-// Which namespaces are one application in several environments: `orders-test`, `orders-staging` and `orders`.
+// Groups namespaces that are environments of one application, such as `orders-test`, `orders-staging` and `orders`.
 
-/** From the first that gets a change to the last. */
+/** Environment names in promotion order. */
 const ORDER = [
   ['local', 'dev', 'develop', 'development'],
   ['ci', 'int', 'integration', 'test', 'testing', 'fat', 'qa'],
@@ -11,7 +11,7 @@ const LAST = ORDER.length - 1;
 
 const placeOf = (/** @type {string} */ word) => ORDER.findIndex(known => known.includes(word));
 
-/** Of another cluster, CLUSTER/NAMESPACE, the cluster may be the environment. @param {string} name */
+/** For a remote namespace (CLUSTER/NAMESPACE), the cluster name may specify the environment. @param {string} name */
 function partsOf(name) {
   const [own, cluster = ''] = name.toLowerCase().split('/').reverse();
   const { stem, place } = wordsOf(own);
@@ -27,9 +27,10 @@ function wordsOf(name) {
 }
 
 /**
- * A namespace with its siblings, in the order in which changes go through them; nothing if it has none. Without a word for it, a name is that of
- * production, or of what all environments share if production has a name of its own.
- * @param {string} name @param {string[]} all
+ * Returns a namespace and its siblings in promotion order, or an empty list if it has none. A name without an environment is production,
+ * unless production has its own namespace; then it holds shared values and comes first.
+ * @param {string} name
+ * @param {string[]} all
  */
 export function environmentsOf(name, all) {
   const { stem } = partsOf(name);

@@ -1,4 +1,4 @@
-// What a reader looks for in tables: a part of any text that he sees there, whatever its case.
+// Case-insensitive substring filters for tables.
 
 /** @param {string} wanted @param {(string|undefined)[]} texts */
 export function matches(wanted, ...texts) {
@@ -6,14 +6,14 @@ export function matches(wanted, ...texts) {
   return !part || texts.some(text => text?.toLowerCase().includes(part));
 }
 
-/** Each word somewhere in the texts. @param {string} words @param {(string|undefined|null)[]} texts */
+/** Whether every word occurs in at least one of the texts. @param {string} words @param {(string|undefined|null)[]} texts */
 export const matchesAllWords = (words, ...texts) => words.split(/\s+/).every(word => matches(word, ...texts.map(text => text ?? '')));
 
-/** @typedef {{owner?: string, session: string, place?: number}} Entry of a lock's queue */
+/** @typedef {{owner?: string, session: string, place?: number}} Entry a holder or waiter */
 /** @typedef {{path: string, name: string, holders: Entry[], queue: Entry[]}} Lock */
 
 /**
- * The locks that a text finds by name, holder or who waits; of their queues the first places and those that it finds.
+ * Returns the locks whose name, holder or waiter matches. Each queue is trimmed to its first entries and its matches.
  * @param {Lock[]} locks
  * @param {string} wanted
  * @param {number} places

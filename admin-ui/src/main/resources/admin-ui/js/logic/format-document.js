@@ -1,14 +1,14 @@
-// Documents in the usual form. Nothing but white space changes, and none that means something.
+// Formats JSON, YAML and XML. Only insignificant whitespace changes.
 import { parseAllDocuments } from '../../vendor/yaml.js';
 import { lineEnd } from './content.js';
 
-/** Without the white space between its parts. @param {string} text */
+/** Removes whitespace outside string literals. @param {string} text */
 const strip = text => text.replace(/("(?:[^"\\]|\\.)*")|\s+/g, (_, string) => string ?? '');
 
 /** @param {string} text */
 const json = text => `${JSON.stringify(JSON.parse(text), null, 2)}\n`;
 
-/** Every scalar is a text here, so that numbers stay as they were written. @param {string} text */
+/** The failsafe schema parses every scalar as a string, which preserves number formatting. @param {string} text */
 function documents(text) {
   const all = [...parseAllDocuments(text, { schema: 'failsafe' })];
   const error = all.flatMap(one => one.errors)[0];
@@ -22,31 +22,31 @@ const meaning = text => JSON.stringify(documents(text).map(one => one.toJS()));
 /** @param {string} text */
 function yaml(text) {
   const tidy = documents(text).map(one => one.toString({ lineWidth: 0 })).join('');
-  if (meaning(tidy) !== meaning(text)) throw new Error('another meaning');
+  if (meaning(tidy) !== meaning(text)) throw new Error('formatting changed the document');
   return tidy;
 }
 
-/** What begins like this ends like that, whatever stands between. @type {[string, string][]} */
+/** Delimiters of sections whose content is not parsed. @type {[string, string][]} */
 const WHOLE = [['<!--', '-->'], ['<![CDATA[', ']]>'], ['<?', '?>']];
 const DECLARATION = /<!(?:[^[>]|\[[^\]]*\])*>/y;
 const TAG = /<(?:[^<>"']|"[^"]*"|'[^']*')+>/y;
 
-/** Where the part ends that begins at a place; after one without an end nothing more is read. @param {string} text @param {number} at */
+/** Returns the end of the token at `at`. Throws on an unterminated token, which keeps parsing linear. @param {string} text @param {number} at */
 function endOf(text, at) {
   if (text[at] !== '<') return text.indexOf('<', at);
   const whole = WHOLE.find(([begin]) => text.startsWith(begin, at));
   if (whole) {
     const end = text.indexOf(whole[1], at + whole[0].length);
-    if (end < 0) throw new Error('no XML');
+    if (end < 0) throw new Error('malformed XML');
     return end + whole[1].length;
   }
   const kind = text[at + 1] === '!' ? DECLARATION : TAG;
   kind.lastIndex = at;
-  if (!kind.test(text)) throw new Error('no XML');
+  if (!kind.test(text)) throw new Error('malformed XML');
   return kind.lastIndex;
 }
 
-/** Tags, comments and what stands between them. @param {string} text */
+/** Splits XML into tags, comments and text. @param {string} text */
 function partsOf(text) {
   /** @type {string[]} */
   const parts = [];
@@ -70,21 +70,26 @@ function elements(text) {
     if (part.startsWith('</')) {
       inner.close = part;
       path.pop();
-      if (!path.length || part.slice(2, -1).trim() !== inner.open.slice(1, -1).split(/\s/)[0]) throw new Error('no XML');
+      if (!path.length || part.slice(2, -1).trim() !== inner.open.slice(1, -1).split(/\s/)[0]) throw new Error('malformed XML');
     } else if (/^<[^!?]/.test(part) && !part.endsWith('/>')) {
       const element = { open: part, close: '', parts: [] };
       inner.parts.push(element);
       path.push(element);
     } else inner.parts.push(part);
   }
-  if (path.length > 1) throw new Error('no XML');
+  if (path.length > 1) throw new Error('malformed XML');
   return root;
 }
 
 /** @param {string|Element} part @return {string} */
 const asIs = part => (typeof part === 'string' ? part : part.open + part.parts.map(asIs).join('') + part.close);
 
-/** Where text stands among elements, or white space is wanted, nothing changes. @param {Element} element @param {string} indent @return {string} */
+/**
+ * Indents child elements. Mixed content and xml:space="preserve" are left unchanged.
+ * @param {Element} element
+ * @param {string} indent
+ * @return {string}
+ */
 function inside({ open, parts }, indent) {
   const keeps = /\bxml:space\s*=\s*["']preserve/.test(open) || parts.some(part => typeof part === 'string' && (part.startsWith('<![CDATA[') || (!part.startsWith('<') && part.trim())));
   if (keeps || !parts.some(part => typeof part !== 'string' || part.trim())) return parts.map(asIs).join('');
@@ -100,13 +105,14 @@ const xml = text => `${elements(text).parts.filter(part => typeof part !== 'stri
 const BY_FORMAT = { json, yaml, xml };
 
 /**
- * The same document in the usual form, with the line ends that it has; null if it has errors, or would say something else then.
- * @param {'json'|'yaml'|'xml'} format @param {string} text
+ * Formats a document, preserving its line endings. Returns null if it is invalid or if formatting would change its meaning.
+ * @param {'json'|'yaml'|'xml'} format
+ * @param {string} text
  */
 export function formatDocument(format, text) {
   try {
     const tidy = BY_FORMAT[format](text);
-    // numbers that JavaScript can't hold, and keys that are there twice, would be lost
+    // detects lost number precision and duplicate keys
     return strip(tidy) === strip(text) ? tidy.replace(/\r?\n/g, lineEnd(text)) : null;
   } catch {
     return null;

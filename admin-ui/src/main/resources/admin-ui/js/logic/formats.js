@@ -1,16 +1,18 @@
-// What a key holds: its settings say it, or its name.
+// Determines a key's format from the namespace settings or its extension.
 
 const BY_ENDING = new Map(Object.entries({
   json: 'json', yaml: 'yaml', yml: 'yaml', properties: 'properties', conf: 'properties', toml: 'toml', xml: 'xml', txt: 'text',
 }));
 
 /** @typedef {{format?: string, schema?: Record<string, any>}} Rule */
-/** @typedef {{keys?: Record<string, Rule>}} Formats as the API has them */
+/** @typedef {{keys?: Record<string, Rule>}} Formats in API form */
 
 /**
- * What is set for a key: for itself, or for the longest beginning.
+ * Returns the setting from the exact rule for a key, or from the longest matching prefix.
  * @template {keyof Rule} T
- * @param {string} key @param {Formats|null} formats @param {T} what
+ * @param {string} key
+ * @param {Formats|null} formats
+ * @param {T} what
  */
 function ruleFor(key, formats, what) {
   const rules = Object.entries(formats?.keys ?? {}).filter(([name, rule]) => rule[what]
@@ -28,5 +30,5 @@ export function formatOf(key, formats = null) {
   return /** @type {any} */ (format === 'any' ? 'text' : format);
 }
 
-/** Whether documents have a usual form, see tidy.js. @param {string} format @return {format is 'json'|'yaml'|'xml'} */
+/** Whether format-document.js supports the format. @param {string} format @return {format is 'json'|'yaml'|'xml'} */
 export const canFormat = format => ['json', 'yaml', 'xml'].includes(format);

@@ -1,4 +1,4 @@
-// What the badge says of the cluster: the worst that is known, never better than that.
+// Derives the health badge from the cluster status. The worst known condition wins.
 
 /** @typedef {{serverId: number, kind: string, role: string, state: string, readOnly?: boolean}} Server */
 /** @typedef {{serverId: number, serving: boolean, readOnly: boolean, role: string, servers: Server[], attention?: string[]}} Status */
@@ -6,13 +6,13 @@
 
 /** @param {Verdict['level']} level @param {string} word @param {Verdict['values']} values @return {Verdict} */
 const known = (level, word, values = {}) => ({ level, word, values });
-/** Names them. @param {Server[]} servers */
+/** Message parameters that list the servers. @param {Server[]} servers */
 const those = servers => ({ n: servers.length, ids: servers.map(s => s.serverId).join(', ') });
 
 /** Whether a note reports a certain or possible deadlock. @param {string} note */
 export const isDeadlock = note => /^(possible )?deadlock:/.test(note);
 
-/** What is wrong with the members, the worst first. @param {Status} status @return {Verdict[]} */
+/** Returns the problems of cluster members, worst first. @param {Status} status @return {Verdict[]} */
 export function memberProblems(status) {
   const members = status.servers.filter(s => s.kind !== 'NONE');
   const down = members.filter(s => s.state === 'down');
@@ -26,9 +26,9 @@ export function memberProblems(status) {
 }
 
 /**
- * @param {Status|null} status the last that was heard
- * @param {(Error & {status?: number})|null} failure why nothing is heard now, if that is so
- * @return {Verdict} its `word` is a key of the dictionaries
+ * @param {Status|null} status the last status received
+ * @param {(Error & {status?: number})|null} failure the error of the latest request, if it failed
+ * @return {Verdict} its `word` is a message key
  */
 export function clusterHealth(status, failure) {
   if (failure?.status === 403) return known('flat', 'hidden');

@@ -1,22 +1,23 @@
-// Instances of applications, as people know them.
+// Display names of application instances.
 
 /** @typedef {{id: string, application?: string|null, address?: string|null}} Session */
 
-/** What a client calls itself if nobody has named it: its process and machine. @param {string|undefined} name */
+/** Clients without a configured name default to PID@HOST. @param {string|undefined} name */
 const isUnnamed = name => !name || /^\d+@/.test(name);
 
-/** The name that people gave an instance, if they did. @param {string|undefined} name */
+/** Returns the configured name, or an empty string for a default name. @param {string|undefined} name */
 export const givenName = name => (isUnnamed(name) ? '' : name ?? '');
 
-/** What an application is called, whichever instance of it: that of `checkout@pod-9` is `checkout`. @param {string|null|undefined} name */
+/** Strips the instance suffix: `checkout@pod-9` becomes `checkout`. @param {string|null|undefined} name */
 export const applicationOf = name => (isUnnamed(name ?? '') ? name ?? '' : (name ?? '').replace(/(?<=.)@.*$/s, ''));
 
-/** Without the port. @param {string|null|undefined} address as servers write it */
+/** Strips the port. @param {string|null|undefined} address in the server's format */
 export const hostOf = address => (address ?? '').replace(/^\//, '').replace(/:\d+$/, '');
 
 /**
- * By the name that it was given, its application and address; by process and machine if it has no name.
- * @param {string|undefined} name @param {Session|undefined} session
+ * Combines the configured name, application and host. Falls back to the default name.
+ * @param {string|undefined} name
+ * @param {Session|undefined} session
  */
 export function instanceLabel(name, session) {
   const names = [givenName(name), givenName(session?.application ?? '')].filter(Boolean);
@@ -25,9 +26,10 @@ export function instanceLabel(name, session) {
 }
 
 /**
- * Entries of queues whose owners are told in this way.
+ * Replaces the owner of each queue entry with its display name.
  * @template {{owner?: string, session: string}} T
- * @param {T[]} entries @param {Map<string, Session>} sessions
+ * @param {T[]} entries
+ * @param {Map<string, Session>} sessions
  * @return {(T & {owner: string})[]}
  */
 export const withOwnerLabels = (entries, sessions) => entries.map(entry => ({ ...entry, owner: instanceLabel(entry.owner, sessions.get(entry.session)) || entry.session }));

@@ -1,7 +1,7 @@
-// The keys of a namespace as one sorted list, and the rows of the tree that it shows. A tree of objects for 20,000 keys
-// would be made anew with each change; a list is copied and searched in no time.
+// Stores the keys of a namespace as one sorted list and derives tree rows from it. With 20,000 keys, copying and searching a list is much
+// cheaper than rebuilding an object tree on each change.
 
-/** Stands for the slash: it sorts before all that a name may have, so that what is in a folder follows it at once. */
+/** Replaces the slash. It sorts before every valid character, so a folder's contents directly follow the folder. */
 const SLASH = '\u0001';
 const BEHIND = '\u0002';
 
@@ -9,7 +9,7 @@ const BEHIND = '\u0002';
 const packed = key => key.replaceAll('/', SLASH);
 
 /**
- * The first place from which on names are not below `name`.
+ * Binary search for the first index whose name is not less than `name`.
  * @param {string[]} names
  * @param {string} name
  */
@@ -33,7 +33,7 @@ export function hasKey(names, key) {
 }
 
 /**
- * The list after these events, in order; the same list if they change nothing in it.
+ * Applies events in order. Returns the same list if no key was added or removed.
  * @param {string[]} names
  * @param {{key: string, deleted?: boolean}[]} events
  */
@@ -51,27 +51,27 @@ export function applyEvents(names, events) {
   return next;
 }
 
-/** The names that contain a text, whatever its case. @param {string[]} names @param {string} text */
+/** Case-insensitive substring filter. @param {string[]} names @param {string} text */
 export function filterKeys(names, text) {
   const wanted = packed(text.toLowerCase());
   return wanted ? names.filter(name => name.toLowerCase().includes(wanted)) : names;
 }
 
 /**
- * @typedef {object} Row of the tree
- * @property {string} path of the key or folder
- * @property {string} name the last part of it
- * @property {number} depth from 1
+ * @typedef {object} Row a tree row
+ * @property {string} path path of the key or folder
+ * @property {string} name last path segment
+ * @property {number} depth 1-based
  * @property {Row|null} parent
  * @property {boolean} isKey
- * @property {boolean} folder a key may be a folder too
+ * @property {boolean} folder a key can also be a folder
  * @property {boolean} open
- * @property {number} place among its siblings, from 1
- * @property {number} of so many siblings
+ * @property {number} place 1-based position among its siblings
+ * @property {number} of number of siblings
  */
 
 /**
- * A row's name in three parts, of which the middle one is the match; the match may have begun in a folder above.
+ * Splits a row's name into [before, match, after]. The match may start in a parent folder.
  * @param {{path: string, name: string}} row
  * @param {string} text
  */
@@ -84,7 +84,7 @@ export function splitMatch(row, text) {
   return [row.name.slice(0, from), row.name.slice(from, to), row.name.slice(to)];
 }
 
-/** Numbers in names are compared as people do: 9 before 10. @param {string} name */
+/** Pads numbers so that 9 sorts before 10. @param {string} name */
 export const naturalSortKey = name => name.replace(/\d+/g, digits => digits.padStart(12, '0'));
 
 /**
@@ -100,7 +100,7 @@ function naturally(siblings) {
 }
 
 /**
- * The rows of the tree, top to bottom; what is in a closed folder is skipped.
+ * Returns the visible tree rows in order, skipping the contents of closed folders.
  * @param {string[]} names
  * @param {(path: string) => boolean} isOpen
  */
@@ -109,7 +109,7 @@ export function treeRows(names, isOpen) {
   const all = [];
   /** @param {number} from @param {number} to @param {number} start @param {number} depth @param {Row|null} parent */
   const level = (from, to, start, depth, parent) => {
-    /** Each with the range of names below it. @type {{row: Row, inside: number, next: number, length: number}[]} */
+    /** Each row with the index range of its descendants. @type {{row: Row, inside: number, next: number, length: number}[]} */
     const siblings = [];
     for (let i = from; i < to;) {
       const slash = names[i].indexOf(SLASH, start);
@@ -132,5 +132,5 @@ export function treeRows(names, isOpen) {
   return all;
 }
 
-/** The folders that a key is in. @param {string} key */
+/** @param {string} key */
 export const parentFolders = key => key.split('/').slice(0, -1).map((_, i, all) => all.slice(0, i + 1).join('/'));

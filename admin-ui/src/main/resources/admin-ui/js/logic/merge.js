@@ -1,16 +1,16 @@
-// Three texts into one, line by line: what they were, and what two people made of them.
+// Line-based three-way merge.
 
-/** With more edits than this two texts have too little in common: one replaces the other whole. */
+/** Beyond this edit distance, one text is treated as a complete replacement of the other. */
 const EDITS_MAX = 1000;
 
 /** @typedef {{from: number, to: number, lines: string[]}} Change */
 /** @typedef {{from: number, to: number, of: Change[][]}} Place */
 
-/** Lines with their ends, so that joined they are the text again. @param {string} text @return {string[]} */
+/** Splits a text into lines that keep their terminators. @param {string} text @return {string[]} */
 export const splitLines = text => text.match(/[^\n]*\n|[^\n]+$/g) ?? [];
 
 /**
- * Pairs of equal lines [in a, in b], in order: the shortest edit script of Myers, "An O(ND) difference algorithm".
+ * Returns the index pairs of equal lines, in order. See Myers, "An O(ND) Difference Algorithm and Its Variations".
  * @param {string[]} a
  * @param {string[]} b
  */
@@ -32,7 +32,7 @@ function pairs(a, b) {
 }
 
 /**
- * Where a step to diagonal `k` comes from, and where it begins.
+ * Returns the previous diagonal and the start position of a step to diagonal `k`.
  * @param {Int32Array} reach
  * @param {number} zero
  * @param {number} d
@@ -61,7 +61,7 @@ function backtrack(steps, zero, endA, endB) {
 }
 
 /**
- * What makes `b` of `a`: ranges of `a`, in order and never touching, and the lines that replace them.
+ * Returns the edits that transform `a` into `b`: ordered, non-adjacent ranges of `a` with their replacement lines.
  * @param {string[]} a
  * @param {string[]} b
  */
@@ -82,7 +82,8 @@ export function diffLines(a, b) {
 }
 
 /**
- * The next change of either side, with all that overlaps it. Two insertions at one place overlap: nobody knows their order.
+ * Takes the next change of either side and all changes that overlap it. Insertions at the same position overlap, because their order is
+ * undefined.
  * @param {Change[][]} sides
  */
 function nextPlace(sides) {
@@ -105,7 +106,7 @@ function nextPlace(sides) {
   return place;
 }
 
-/** The lines of a place as one side has them. @param {string[]} old @param {Place} place @param {Change[]} changed */
+/** Applies one side's changes to a region. @param {string[]} old @param {Place} place @param {Change[]} changed */
 function asChanged(old, place, changed) {
   /** @type {string[]} */
   const result = [];
@@ -121,11 +122,11 @@ const MARKS = { theirs: '<<<<<<<', between: '=======', mine: '>>>>>>>' };
 /** @param {string[]} part */
 const ended = part => part.map(line => (line.endsWith('\n') ? line : `${line}\n`));
 
-/** Whether a text has marks of an unfinished merge, ours or those of Git. @param {string} text */
+/** Whether a text contains merge conflict markers from this UI or from Git. @param {string} text */
 export const hasConflictMarkers = text => /^(?:[<>]{7} |[<>=]{7}\r?$)/m.test(text);
 
 /**
- * The changes of both. Where they differ on the same lines both versions are kept between marks, with these names.
+ * Merges both sides. Conflicting regions keep both versions between markers labeled with `names`.
  * @param {string} base
  * @param {string} theirs
  * @param {string} mine

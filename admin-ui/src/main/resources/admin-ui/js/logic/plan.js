@@ -1,20 +1,24 @@
-// What files would change in a namespace.
+// Plans the changes of an import, a promotion or a restore.
 import { toBytes } from './content.js';
 import { sameContent } from './draft.js';
 
 /** @typedef {import('./content.js').Content} Content */
-/** `after` is null if the key is to go. @typedef {{key: string, kind: 'new'|'changed'|'same'|'gone', before: (Content & {version: number})|null, after: Content|null}} Step */
+/**
+ * `after` is null for a deletion.
+ * @typedef {{key: string, kind: 'new'|'changed'|'same'|'gone', before: (Content & {version: number})|null, after: Content|null}} Step
+ */
 
-/** Whatever becomes of a key. @param {string} key @param {Step['before']} before @param {Content|null} after @return {Step} */
+/** @param {string} key @param {Step['before']} before @param {Content|null} after @return {Step} */
 export const stepOf = (key, before, after) =>
   ({ key, kind: !after ? 'gone' : !before ? 'new' : sameContent(before, after) ? 'same' : 'changed', before, after });
 
-/** Files that systems leave in folders and archives. @param {string} path */
+/** Metadata that operating systems and tools add to folders and archives. @param {string} path */
 const isSystemFile = path => /(^|\/)(\.DS_Store|Thumbs\.db|__MACOSX(\/|$)|\.git(\/|$))/.test(path);
 
 /**
- * The keys that files stand for; a folder that all of them are in is no part of the names if `bare`.
- * @param {string[]} paths @param {boolean} bare
+ * Maps file paths to keys. If `bare`, a common top-level folder is stripped.
+ * @param {string[]} paths
+ * @param {boolean} bare
  * @return {[path: string, key: string][]}
  */
 export function pathsToKeys(paths, bare) {
@@ -25,7 +29,7 @@ export function pathsToKeys(paths, bare) {
 }
 
 /**
- * Who has exported these files: their clients would not look for the values where the names of the files lead.
+ * Detects a Nacos or Apollo export, whose file paths differ from the keys that its clients read.
  * @param {string[]} paths
  */
 export function detectExporter(paths) {
@@ -34,7 +38,7 @@ export function detectExporter(paths) {
 }
 
 /**
- * What would become of each key, changes first.
+ * Returns one step per key, changed keys first.
  * @param {Map<string, Content & {version: number}>} present
  * @param {Map<string, Content>} wanted
  * @return {Step[]}
@@ -44,12 +48,12 @@ export function planOf(present, wanted) {
   return [...wanted].map(([key, after]) => stepOf(key, present.get(key) ?? null, after)).sort((a, b) => ORDER[a.kind] - ORDER[b.kind] || (a.key < b.key ? -1 : 1));
 }
 
-/** What the server takes in one release, with its history; and what it counts for a key. */
+/** The server's size limit for a release, including history, and its overhead per key. */
 const RELEASE_MAX = 3_000_000;
 const BYTES_OF_KEY = 1000;
 
 /**
- * As many steps together as fit into a release.
+ * Splits steps into groups that each fit in one release.
  * @param {Step[]} steps
  * @return {Step[][]}
  */

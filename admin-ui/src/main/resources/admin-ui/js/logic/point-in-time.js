@@ -1,12 +1,12 @@
-// Moments of the past, as fields, addresses and the API have them.
+// Converts points in time between input fields, URLs and the API.
 
 import { sortableTime } from './csv.js';
 
-/** As a field for date and time has it, by the reader's clock. @param {number} ms */
+/** Formats a timestamp for a datetime-local input, in local time. @param {number} ms */
 export const toInputValue = ms => sortableTime(ms).replace(' ', 'T').replace(/:00$/, '');
 
 /**
- * What an address says: the number of a release, or a time. Everybody who gets the address sees the same, whatever his clock says.
+ * Parses the `at` parameter: a release number or an ISO time, which is independent of the viewer's time zone.
  * @param {string|null} text
  * @return {{release: number}|{ms: number}|null}
  */

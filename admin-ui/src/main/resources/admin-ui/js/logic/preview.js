@@ -1,13 +1,13 @@
-// Values in a few words, for lists.
+// Short previews of values for lists.
 import { isText } from './draft.js';
 import { escapeInvisible } from './invisible.js';
 
 const LETTERS = 60;
-/** A list fetches no larger ones, in bytes. */
+/** Lists do not load larger values. */
 export const PREVIEW_BYTES_MAX = 16_384;
 
 /**
- * The beginning of a value in one line, or a word of the dictionaries for what nobody can read.
+ * Returns the start of a value as one line, or a message key if it has no readable text.
  * @param {import('./content.js').Content} content
  * @return {{text?: string, word?: 'bytes'|'encrypted'|'empty'}}
  */
@@ -16,11 +16,11 @@ export function preview(content) {
   const line = content.value.replace(/\s+/g, ' ').trim();
   if (!line) return { word: 'empty' };
   if (line.startsWith('{cipher}')) return { word: 'encrypted' };
-  const letters = [...line.slice(0, 2 * LETTERS + 2)]; // a letter has one unit or two
+  const letters = [...line.slice(0, 2 * LETTERS + 2)]; // a code point takes up to two UTF-16 units
   return { text: escapeInvisible(letters.slice(0, LETTERS).join('')) + (letters.length > LETTERS ? '…' : '') };
 }
 
-/** More than this is not told in a sentence. */
+/** Maximum length of a value in a change summary. */
 const SHORT = 24;
 
 /** @param {Side} side */
@@ -31,9 +31,10 @@ function inWords(side) {
 }
 
 /**
- * What became of a short value, as in `20 → 2`; nothing if one of the two is long or no text, or is not kept any more.
- * @typedef {{value: string|null, encoding?: string, kept?: boolean}} Side `value` is null if there was none
- * @param {Side} before @param {Side} after
+ * Describes a change, such as `20 → 2`. Returns an empty string if either value is long, binary or no longer retained.
+ * @typedef {{value: string|null, encoding?: string, kept?: boolean}} Side `value` is null if the key did not exist
+ * @param {Side} before
+ * @param {Side} after
  */
 export function describeChange(before, after) {
   const [old, now] = [inWords(before), inWords(after)];
@@ -42,10 +43,10 @@ export function describeChange(before, after) {
 }
 
 /**
- * How to ask for the values of some keys of a list: for neighbours together.
+ * Groups adjacent wanted keys into range requests.
  * @template {{key: string}} T
- * @param {T[]} keys as the server has them in order
- * @param {string} start the key before the first
+ * @param {T[]} keys in server order
+ * @param {string} start the key that precedes the first
  * @param {(one: T) => boolean} isWanted
  */
 export function fetchRanges(keys, start, isWanted) {

@@ -1,13 +1,13 @@
-// The part of the address after '#': a page, its parts, a query.
+// URL fragment routing: page, path segments and query.
 
 /** @param {string} page @param {string[]} rest */
 export const link = (page, ...rest) => `#/${[page, ...rest].map(encodeURIComponent).join('/')}`;
 
-/** The same place without its query. @param {string} hash */
+/** @param {string} hash */
 export const withoutQuery = hash => hash.split('?')[0];
 
 /**
- * The address with some of its query changed; what is empty goes.
+ * Updates query parameters. An empty value removes the parameter.
  * @param {string} hash
  * @param {Record<string, string|number>} changes
  */
@@ -22,7 +22,7 @@ export function withQuery(hash, changes) {
 }
 
 /**
- * Addresses get cut when they are copied; half a character is no reason to show nothing: the page is then `broken`.
+ * Parses a fragment. A URL truncated within an escape sequence yields the page `broken`.
  * @param {string} hash
  */
 export function parseRoute(hash) {

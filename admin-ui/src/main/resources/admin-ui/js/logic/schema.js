@@ -1,21 +1,26 @@
-// What a JSON Schema allows at a place in a document.
+// Looks up the members and values that a JSON Schema allows at a path.
 import { ITEM } from './cursor-context.js';
 
 /** @typedef {Record<string, any>} Schema */
 /** @typedef {{name: string, type: string, about: string, required: boolean}} Member */
 /** @typedef {{value: unknown, about: string}} Value */
 
-/** Where schemas lead in circles, or branch without end. */
+/** Bounds the traversal of recursive or very large schemas. */
 const SCHEMAS_MAX = 500;
 
-/** @param {Schema} root @param {string} reference as `#/$defs/port` */
+/** @param {Schema} root @param {string} reference for example, `#/$defs/port` */
 function referred(root, reference) {
   if (!reference.startsWith('#')) return undefined;
   return reference.slice(1).split('/').filter(Boolean).map(part => decodeURIComponent(part).replaceAll('~1', '/').replaceAll('~0', '~'))
     .reduce((/** @type {any} */ at, part) => at?.[part], root);
 }
 
-/** These schemas and all that speak of the same value. @param {Schema} root @param {any[]} schemas @return {Schema[]} */
+/**
+ * Expands references, combinators and conditionals into all schemas that apply to the same value.
+ * @param {Schema} root
+ * @param {any[]} schemas
+ * @return {Schema[]}
+ */
 function together(root, schemas) {
   const all = new Set();
   const next = [...schemas];
@@ -35,7 +40,7 @@ function fits(pattern, name) {
   try {
     return new RegExp(pattern, 'u').test(name);
   } catch {
-    return false; // of another kind than the browser's
+    return false; // the browser does not support this regular expression syntax
   }
 }
 
@@ -48,7 +53,7 @@ function below(schema, step) {
   return named.length ? named : [schema.additionalProperties];
 }
 
-/** All that a schema says of what a path leads to. @param {Schema} root @param {import('./cursor-context.js').Path} path */
+/** Returns all schemas that apply at a path. @param {Schema} root @param {import('./cursor-context.js').Path} path */
 const schemasAt = (root, path) => path.reduce((schemas, step) => together(root, schemas.flatMap(schema => below(schema, step))), together(root, [root]));
 
 /** @param {Schema[]} schemas */
@@ -56,7 +61,12 @@ const aboutOf = schemas => schemas.map(schema => schema.description ?? schema.ti
 /** @param {Schema[]} schemas */
 const typeOf = schemas => schemas.flatMap(schema => schema.type ?? []).join(' | ') || (schemas.some(schema => schema.enum) ? 'enum' : '');
 
-/** The names that an object may have there, those first that it needs. @param {Schema} root @param {import('./cursor-context.js').Path} path @return {Member[]} */
+/**
+ * Returns the allowed member names at a path, required ones first.
+ * @param {Schema} root
+ * @param {import('./cursor-context.js').Path} path
+ * @return {Member[]}
+ */
 export function membersAt(root, path) {
   const schemas = schemasAt(root, path);
   const required = new Set(schemas.flatMap(schema => schema.required ?? []));
@@ -67,7 +77,7 @@ export function membersAt(root, path) {
   }).sort((a, b) => Number(b.required) - Number(a.required));
 }
 
-/** The values that are named for a place. @param {Schema} root @param {import('./cursor-context.js').Path} path @return {Value[]} */
+/** Returns the suggested values at a path. @param {Schema} root @param {import('./cursor-context.js').Path} path @return {Value[]} */
 export function valuesAt(root, path) {
   /** @type {Map<string, Value>} */
   const all = new Map();

@@ -1,7 +1,7 @@
-// Sessions that wait for each other, as points on a circle.
+// Layout of a wait cycle.
 
 /**
- * What clients are called in a sentence: by the first of their names, if that tells them apart.
+ * Shortens each client's name to its first part, if the results are unique.
  * @param {{owner?: string, session: string}[]} clients
  */
 export function shortNames(clients) {
@@ -11,13 +11,14 @@ export function shortNames(clients) {
 }
 
 /**
- * Where each of them stands, and where the arrow to the next one begins and ends.
- * @param {number} count @param {{width: number, height: number, gap: number}} room `gap` is left free around each point
+ * Returns each node's position and the arrow to the next node.
+ * @param {number} count
+ * @param {{width: number, height: number, gap: number}} room `gap` is the margin around each node
  */
 export function cycleLayout(count, { width, height, gap }) {
   /** @param {number} i */
   const point = i => {
-    // two stand side by side: names take more room from left to right
+    // two nodes are placed side by side, because names are wide
     const angle = (2 * Math.PI * i) / count - (count === 2 ? Math.PI : Math.PI / 2);
     return { x: width / 2 + (width / 2 - gap) * Math.cos(angle), y: height / 2 + (height / 2 - gap) * Math.sin(angle) };
   };
@@ -29,7 +30,7 @@ export function cycleLayout(count, { width, height, gap }) {
     return {
       ...here,
       from: { x: here.x + dx * free, y: here.y + dy * free }, to: { x: next.x - dx * free, y: next.y - dy * free },
-      // two stand opposite each other: their arrows are bent so that both are seen
+      // curved, so that opposite arrows do not overlap
       bend: { x: (here.x + next.x) / 2 - dy * gap, y: (here.y + next.y) / 2 + dx * gap },
     };
   });

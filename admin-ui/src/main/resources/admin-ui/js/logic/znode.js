@@ -1,9 +1,9 @@
-// What a znode is for those who don't think in znodes.
+// Maps a znode to the key or lock that it represents.
 
 const CONFIG = '/config/';
 const LOCKS = '/locks/';
 const ELECTIONS = '/elections/';
-/** The entries of a queue stand below the lock. */
+/** Queue entries are children of the lock's znode. */
 const ENTRY = /\/[^/]*(?:lock|read|write|READ|WRIT|__)[^/]*-\d{10}$/;
 
 /** @param {string} path @return {{kind: 'key'|'lock', name: string, place: [string, ...string[]]}|null} */

@@ -1,4 +1,4 @@
-// Users, roles, tokens and records. Who does not administer the servers sees his own tokens.
+// The Access page: users, roles, tokens and the audit log. Non-administrators see only their own tokens.
 import { html } from '../../vendor/ui.js';
 import * as api from '../api.js';
 import { AuditLog } from '../access/audit-log.js';

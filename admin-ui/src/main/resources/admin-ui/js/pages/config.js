@@ -1,4 +1,4 @@
-// Namespaces and keys on the left, one of them at work on the right.
+// The Configuration page: the key tree on the left, and the selected namespace or key on the right.
 import { html, useEffect, useMemo, useState } from '../../vendor/ui.js';
 import { t } from '../i18n.js';
 import { withQuery } from '../logic/routes.js';
@@ -15,7 +15,7 @@ import { useKeys } from '../hooks/live-values.js';
 import { usePermission } from '../hooks/permission.js';
 import { Skeleton } from '../components/skeleton.js';
 
-/** What the reader has on the left stays as it is while he goes from key to key. */
+/** Navigates while preserving the sidebar's filter and open folders. */
 const go = (...parts) => {
   const { query } = route.value;
   location.hash = withQuery(link('config', ...parts), { filter: query.get('filter') ?? '', open: query.get('open') ?? '' });
@@ -53,11 +53,11 @@ function NoNamespaces({ namespaces, onNewNamespace }) {
 export function ConfigPage() {
   const namespaces = useNamespaces();
   const [asked, ...levels] = route.value.rest;
-  const key = levels.length ? levels.join('/') : undefined; // people write the slashes of a key as they are
+  const key = levels.length ? levels.join('/') : undefined; // accept unescaped slashes in the key
   const last = lastNamespace();
   const ns = asked || (namespaces?.some(one => one.name === last) ? last : namespaces?.[0]?.name) || '';
   const [names, refusal] = useKeys(ns);
-  // a namespace comes with its first key; until then nothing can stand beside it
+  // a namespace has no drafts or gray releases until it exists
   const nsState = useNamespaceState(namespaces?.some(one => one.name === ns) ? ns : '');
   useEffect(() => { if (asked) rememberNamespace(asked); }, [asked]);
   useEffect(() => { if (names) loadWhenIdle(); }, [names === null]);

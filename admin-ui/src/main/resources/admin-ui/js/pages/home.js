@@ -1,4 +1,4 @@
-// Whether all is well, what needs attention, and what has happened.
+// The Home page: cluster health, warnings and activity.
 import { html } from '../../vendor/ui.js';
 import * as api from '../api.js';
 import { formatNumber, t } from '../i18n.js';
@@ -38,7 +38,7 @@ function Attention({ status }) {
     ${all.map(text => html`<li><${Icon} name="warning" /><span>${text}</span></li>`)}</ul></section>`;
 }
 
-/** For those who may not see the servers: what is theirs, and what happened there. */
+/** Home for users who may not view the cluster: their namespaces and the activity in them. */
 function RestrictedHome() {
   const own = useNamespaces();
   return html`<div class="page"><h1>${t('home.own')}</h1>

@@ -1,4 +1,4 @@
-// Who holds which lock, since when, and how many wait: one line each.
+// The Locks page.
 import { html } from '../../vendor/ui.js';
 import { route } from '../state.js';
 import { LockList } from '../locks/lock-list.js';

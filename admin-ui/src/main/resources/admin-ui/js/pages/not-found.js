@@ -1,4 +1,4 @@
-// For addresses that lead nowhere: cut off when they were copied, or mistyped.
+// Shown for truncated or mistyped URLs.
 import { html } from '../../vendor/ui.js';
 import { t } from '../i18n.js';
 import { link } from '../state.js';

@@ -1,4 +1,4 @@
-// Who is connected: which application, from where, what it holds, waits for and reads.
+// The Clients page: sessions with their addresses, locks and subscriptions.
 import { html, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
 import { me } from '../identity.js';
@@ -15,9 +15,9 @@ import { link, route, setQuery, toast, useTitle } from '../state.js';
 const POLL_S = 3;
 const FEW = 3;
 
-/** What each column has, of one session or of all of an application. */
+/** Collects the distinct values of a column across sessions. */
 const distinct = (sessions, list, nameOf) => [...new Map(sessions.flatMap(s => s[list] ?? []).map(one => [nameOf(one), one])).values()];
-/** Znodes that are no places in locks. */
+/** Ephemeral znodes other than lock entries. */
 const nodesOf = s => s.ephemerals.filter(path => ![...(s.holds ?? []), ...(s.waits ?? [])].some(lock => path.startsWith(`${lock.path}/`)));
 
 const Few = ({ all, of }) => html`${all.slice(0, FEW).map(of)}${all.length > FEW && html` <span class="quiet">+${formatNumber(all.length - FEW)}</span>`}`;
@@ -25,7 +25,7 @@ const Locks = ({ locks }) => html`<${Few} all=${locks ?? []} of=${lock => html`<
 
 const Reads = ({ prefixes }) => html`<td class="mono"><${Few} all=${prefixes ?? []} of=${prefix => html`${prefix} `} /></td>`;
 
-/** Instances of an application in one row; they follow it when it is open. */
+/** Summary row of an application. Its instances follow when it is expanded. */
 function Application({ name, sessions, signIn, nodes, open, onFlip }) {
   const hosts = new Set(sessions.map(s => hostOf(s.address)).filter(Boolean));
   return html`<tr>
@@ -54,7 +54,7 @@ export function SessionsPage() {
   useTitle(t('nav.sessions'));
   const { answer, error, refresh } = usePolled(api.sessions, POLL_S);
   const [ending, setEnding] = useState(/** @type {any} */ (null));
-  /** Applications whose instances are shown. */
+  /** Expanded applications. */
   const [open, setOpen] = useState(/** @type {string[]} */ ([]));
   const mayEnd = usePermission('administer', 'server').allowed;
   if (!answer) return html`<${PagePlaceholder} title=${t('nav.sessions')} error=${error} />`;
@@ -66,7 +66,7 @@ export function SessionsPage() {
   const columns = ['application', 'connected', ...(signIn ? ['user'] : []), 'holds', 'waits', 'reads', ...(nodes ? ['ephemerals'] : []), 'timeout'];
   const flip = name => setOpen(open.includes(name) ? open.filter(one => one !== name) : [...open, name]);
   const row = (s, part = false) => html`<${Row} key=${s.id} session=${s} signIn=${signIn} nodes=${nodes} part=${part} onEnd=${mayEnd && setEnding} />`;
-  /** Who looks for somebody sees him at once. */
+  /** Filtered results are not grouped, so that matches are visible. */
   const rows = () => [...new Set(shown.map(s => applicationOf(s.application)))].sort().map(name => {
     const all = shown.filter(s => applicationOf(s.application) === name);
     if (filter || !name || all.length === 1) return all.map(s => row(s));

@@ -1,4 +1,4 @@
-// Any znode as any ZooKeeper client would see it. Changing it takes a switch first.
+// The Znodes page: the tree as ZooKeeper clients see it. Changes require edit mode.
 import { html, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
 import { formatDateTime, formatNumber, t } from '../i18n.js';
@@ -33,7 +33,7 @@ function StatTable({ stat }) {
     html`<tr><th scope="row" class="mono quiet">${name}</th><td class="mono">${value}</td></tr>`)}</tbody></table>`;
 }
 
-/** The key or lock that a znode belongs to, where people should change it. */
+/** Links to the key or lock that a znode represents. */
 function Owner({ path }) {
   const owner = ownerOf(path);
   if (!owner) return null;
@@ -44,7 +44,7 @@ const Acl = ({ acl }) => html`<section class="panel"><h2>ACL</h2><ul class="rule
 
 const WATCHES_S = 15;
 
-/** Who hears of changes, for those who may know who is connected. */
+/** Sessions that watch the znode. Requires permission to view the cluster. */
 function Watches({ path }) {
   const mayRead = usePermission('read', 'server').allowed;
   const { answer } = usePolled(mayRead ? () => api.watches(path) : null, WATCHES_S, [path, mayRead]);

@@ -1,4 +1,4 @@
-// What can be done right from the search. Whatever others notice asks once more, where it is done.
+// Actions in the search palette. Actions that modify data open their usual confirmation dialog.
 import * as api from '../api.js';
 import { lastNamespace } from '../config/namespaces.js';
 import { me } from '../identity.js';
@@ -12,13 +12,16 @@ import { link, route, theme, setTheme } from '../state.js';
 /** @typedef {import('./sources.js').Hit} Hit */
 
 const EACH = 6;
-/** Namespaces whose drafts are looked at. */
+/** Maximum number of namespaces searched for drafts. */
 const SEARCHED = 20;
 
-/** Asked once for as long as the page is open: the server decides again when something is done. @type {Map<string, Promise<import('../logic/access.js').Decision>>} */
+/**
+ * Permission checks, cached until the page is reloaded. The server still checks each action.
+ * @type {Map<string, Promise<import('../logic/access.js').Decision>>}
+ */
 const decisions = new Map();
 
-/** Whether the reader may do something to a target, or to something below it. */
+/** Whether the user has a permission on the target or on something under it. */
 async function may(verb, target) {
   if (!me.value?.signInRequired) return true;
   const question = `${me.value.name} ${verb} ${target}`;
@@ -27,7 +30,7 @@ async function may(verb, target) {
   return decision.allowed || decision.some;
 }
 
-/** Also found in this language, whichever the page speaks. */
+/** English keywords, which match in every language. */
 const ENGLISH = { key: 'new key', draft: 'publish draft', lock: 'release lock' };
 
 const where = (address, query) => () => { location.hash = withQuery(address, query); };
@@ -38,7 +41,10 @@ async function allowed(hits) {
   return hits.filter((_, i) => answers[i]).map(([hit]) => hit);
 }
 
-/** Each is asked only if a word belongs to what it does, and not just to its object. @type {Record<string, (fits: (text: string) => boolean, words: string) => Promise<Hit[]>>} */
+/**
+ * Action providers. Each runs only if a search word matches the action's name.
+ * @type {Record<string, (fits: (text: string) => boolean, words: string) => Promise<Hit[]>>}
+ */
 const BY_NAME = {
   async key(fits, words) {
     const here = route.value.page === 'config' && route.value.rest[0] || lastNamespace();
@@ -62,17 +68,17 @@ const BY_NAME = {
 
 const isDark = () => theme.value === 'dark' || (theme.value === 'auto' && matchMedia('(prefers-color-scheme: dark)').matches);
 
-/** Another language is offered to those who ask for it: its letters may take a font. @param {string} words @return {Hit[]} */
+/** Other languages are offered only for a non-empty query, because their names may trigger a font download. @param {string} words @return {Hit[]} */
 const forThisPage = words => [
   { icon: 'settings', text: t(isDark() ? 'do.light' : 'do.dark'), more: '', act: () => setTheme(isDark() ? 'light' : 'dark') },
   ...languages.filter(([code]) => words && code !== language.value).map(([code, name]) => ({ icon: 'settings', text: name, more: t('language'), act: () => setLanguage(code) })),
   ...(me.value?.name ? [{ icon: 'users', text: t('account.leave'), more: me.value.name, act: confirmSignOut }] : []),
 ];
 
-/** What fits the words; without any, what is done most. @param {string} words @return {Promise<Hit[]>} */
+/** Returns the matching actions, or the most common ones for an empty query. @param {string} words @return {Promise<Hit[]>} */
 export async function findActions(words) {
   const asked = Object.keys(BY_NAME).filter(name => (words ? words.split(/\s+/).some(word => matches(word, ENGLISH[name], t(`do.${name}`, { name: '' }))) : name === 'key'));
   const named = await Promise.all(asked.map(name => BY_NAME[name](text => matchesAllWords(words, ENGLISH[name], text), words)
-    .catch(() => []))); // who may not see them is offered none
+    .catch(() => []))); // no results without permission
   return [...named.flat(), ...forThisPage(words).filter(hit => matchesAllWords(words, hit.text, hit.more))];
 }

@@ -1,4 +1,4 @@
-// One search for everything: by Ctrl-K, by a slash, or with the button at the top.
+// The search palette, opened with Ctrl-K, a slash or the header button.
 import { html, signal, useEffect, useRef, useState } from '../../vendor/ui.js';
 import { formatNumber, t } from '../i18n.js';
 import { useNamespaces } from '../config/namespaces.js';
@@ -30,7 +30,7 @@ export function Search() {
   return open.value && html`<${Palette} onClose=${() => { open.value = false; }} />`;
 }
 
-/** What is found for the words, as it comes. */
+/** Returns search results incrementally. */
 function useHits(words) {
   const [state, setState] = useState(/** @type {{words: string, groups: import('./sources.js').Group[], done: boolean}} */ ({ words: '', groups: [], done: true }));
   useEffect(() => {
@@ -38,7 +38,7 @@ function useHits(words) {
     const timer = setTimeout(() => searchAll(words, stop.signal, (groups, done) => setState({ words, groups, done })), words ? DEBOUNCE_MS : 0);
     return () => { clearTimeout(timer); stop.abort(); };
   }, [words]);
-  // what was found stays until the next answer, unless the reader begins anew
+  // keep the previous results until new ones arrive, unless the query was cleared
   return words || state.words === words ? { ...state, done: state.done && state.words === words } : { groups: [], done: true };
 }
 

@@ -1,4 +1,4 @@
-// Where a search looks, and what it finds there.
+// Search sources.
 import * as api from '../api.js';
 import { me } from '../identity.js';
 import { t } from '../i18n.js';
@@ -6,7 +6,7 @@ import { matchesAllWords } from '../logic/filter.js';
 import { formatOf } from '../logic/formats.js';
 import { link } from '../state.js';
 
-/** A place, or something to do. @typedef {{icon: string, text: string, more: string, href?: string, act?: () => void}} Hit */
+/** A link or an action. @typedef {{icon: string, text: string, more: string, href?: string, act?: () => void}} Hit */
 /** @typedef {{name: string, hits: Hit[]}} Group */
 
 const EACH = 8;
@@ -38,14 +38,17 @@ const actions = async words => (await import('./actions.js')).findActions(words)
 
 const SOURCES = Object.entries({ pages, namespaces, keys, locks, sessions, users, actions });
 
-/** Who begins with what he wants to do finds it first. @param {string} words @param {Group} group */
+/** Actions come first if the query is a prefix of one. @param {string} words @param {Group} group */
 const isMeant = (words, { name, hits }) => name === 'actions' && hits.some(hit => hit.text.toLowerCase().startsWith(words.toLowerCase()));
 
 /**
- * Tells what each place has, as the answers come, and without words what can be done; places that the reader may not see have nothing.
- * @param {string} words @param {AbortSignal} signal @param {(groups: Group[], done: boolean) => void} tell
+ * Searches all sources and reports results as they arrive. An empty query returns only actions. Sources that the user may not read return
+ * nothing.
+ * @param {string} words
+ * @param {AbortSignal} signal
+ * @param {(groups: Group[], done: boolean) => void} onResults
  */
-export async function searchAll(words, signal, tell) {
+export async function searchAll(words, signal, onResults) {
   /** @type {Map<string, Hit[]>} */
   const all = new Map(SOURCES.map(([name]) => [name, []]));
   const groups = () => [...all].filter(([, hits]) => hits.length).map(([name, hits]) => ({ name, hits }))
@@ -53,7 +56,7 @@ export async function searchAll(words, signal, tell) {
   await Promise.all(SOURCES.filter(([name]) => words || name === 'actions').map(async ([name, look]) => {
     const hits = await Promise.resolve(look(words, signal)).catch(() => []);
     all.set(name, hits.slice(0, name === 'keys' ? KEYS : EACH));
-    if (!signal.aborted) tell(groups(), false);
+    if (!signal.aborted) onResults(groups(), false);
   }));
-  if (!signal.aborted) tell(groups(), true);
+  if (!signal.aborted) onResults(groups(), true);
 }

@@ -1,40 +1,39 @@
-// Event streams that all tabs share. A browser opens six connections to a server: a stream for each tab would take them all.
-//
-// A tab says, again and again, which namespace it shows; none while nobody sees it. It is told {namespace, events}: changes,
-// or `resync`, which means that all is to be read again and what follows is complete from there on.
+// Event streams shared by all tabs, because browsers allow only six connections per server. Each tab periodically announces the namespace
+// that it shows, or null while hidden. It receives {namespace, events}. An event is a change or `resync`, which means that the tab must
+// reload and that subsequent events are complete.
 
-/** @typedef {{key?: string, deleted?: boolean, resync?: boolean}} Told a change, or `resync` */
-/** @typedef {{namespace: string, events: Told[]}} Message */
-/** @typedef {{tell: (message: Message) => void, shows: string|null, heard: number}} Reader */
+/** @typedef {{key?: string, deleted?: boolean, resync?: boolean}} StreamEvent a change or `resync` */
+/** @typedef {{namespace: string, events: StreamEvent[]}} Message */
+/** @typedef {{send: (message: Message) => void, shows: string|null, lastSeen: number}} Tab */
 /** @typedef {(namespace: string) => EventSource} Open */
 
-/** So many streams at a time; who looks at further namespaces is told to read again from time to time. */
+/** Maximum number of concurrent streams. Further namespaces receive a periodic `resync`. */
 const STREAMS_MAX = 3;
 const REREAD_MS = 10_000;
 const REOPEN_MS = 3_000;
-/** Who is refused again and again is asked for less and less often. */
+/** Upper bound of the exponential backoff after a rejected stream. */
 const REOPEN_MS_MAX = 60_000;
-/** What comes within this time is told at once, so that a hundred changes are drawn once. */
+/** Events within this window are batched into one render. */
 const GATHER_MS = 50;
-/** Tabs that vanish without a word are forgotten after this time. */
+/** Tabs that stop announcing themselves are dropped after this time. */
 const SILENT_MS = 60_000;
 
-/** One namespace, as long as a tab shows it. */
+/** The events of one namespace, active while any tab shows it. */
 class Feed {
-  /** @type {Set<Reader>} */
-  readers = new Set();
+  /** @type {Set<Tab>} */
+  tabs = new Set();
   #namespace;
   #open;
   /** @type {EventSource|null} */
   #source = null;
   #timer = 0;
-  /** @type {Told[]} */
+  /** @type {StreamEvent[]} */
   #gathered = [];
   #gathering = 0;
-  /** @type {'stream'|'reread'|null} null before the first */
+  /** @type {'stream'|'reread'|null} null until started */
   #way = null;
   #reopenMs = REOPEN_MS;
-  /** Whether readers have been told to read; who joins later is told so at once. */
+  /** Whether the initial `resync` was sent. Tabs that join later receive one immediately. */
   #begun = false;
 
   /** @param {string} namespace @param {Open} open */
@@ -52,10 +51,10 @@ class Feed {
     else this.#reread();
   }
 
-  /** @param {Reader} reader */
-  join(reader) {
-    this.readers.add(reader);
-    if (this.#begun) reader.tell({ namespace: this.#namespace, events: [{ resync: true }] });
+  /** @param {Tab} tab */
+  join(tab) {
+    this.tabs.add(tab);
+    if (this.#begun) tab.send({ namespace: this.#namespace, events: [{ resync: true }] });
   }
 
   stop() {
@@ -68,7 +67,7 @@ class Feed {
 
   #readAgain() {
     this.#begun = true;
-    this.#tell({ resync: true });
+    this.#send({ resync: true });
   }
 
   #reread() {
@@ -76,33 +75,33 @@ class Feed {
     this.#timer = setTimeout(() => this.#reread(), REREAD_MS);
   }
 
-  /** EventSource reconnects by itself and goes on behind the last event; only one that was refused is opened anew. */
+  /** EventSource reconnects and resumes automatically. Only a rejected stream must be reopened. */
   #listen() {
     const source = this.#open(this.#namespace);
     this.#source = source;
     source.addEventListener('open', () => { this.#reopenMs = REOPEN_MS; this.#readAgain(); }, { once: true });
     source.addEventListener('resync', () => this.#readAgain());
-    source.addEventListener('put', e => this.#tell(JSON.parse(e.data)));
-    source.addEventListener('delete', e => this.#tell({ ...JSON.parse(e.data), deleted: true }));
+    source.addEventListener('put', e => this.#send(JSON.parse(e.data)));
+    source.addEventListener('delete', e => this.#send({ ...JSON.parse(e.data), deleted: true }));
     source.addEventListener('error', () => { if (source.readyState === EventSource.CLOSED) this.#refused(); });
-    // rights have changed: the server ends the stream, and says by each answer why
+    // permissions changed: the server ends the stream, and the next request reports the reason
     source.addEventListener('refused', () => { source.close(); this.#refused(); });
   }
 
   #refused() {
-    this.#readAgain(); // there may be an answer to that at least
+    this.#readAgain(); // a regular request may still succeed, or return the reason
     this.#timer = setTimeout(() => this.#listen(), this.#reopenMs);
     this.#reopenMs = Math.min(2 * this.#reopenMs, REOPEN_MS_MAX);
   }
 
-  /** @param {Told} event */
-  #tell(event) {
+  /** @param {StreamEvent} event */
+  #send(event) {
     this.#gathered.push(event);
     this.#gathering ||= setTimeout(() => {
       const message = { namespace: this.#namespace, events: this.#gathered };
       this.#gathered = [];
       this.#gathering = 0;
-      for (const reader of this.readers) reader.tell(message);
+      for (const tab of this.tabs) tab.send(message);
     }, GATHER_MS);
   }
 }
@@ -110,8 +109,8 @@ class Feed {
 export class StreamHub {
   /** @type {Map<string, Feed>} */
   #feeds = new Map();
-  /** @type {Set<Reader>} */
-  #readers = new Set();
+  /** @type {Set<Tab>} */
+  #tabs = new Set();
   #open;
 
   /** @param {Open} open */
@@ -120,34 +119,34 @@ export class StreamHub {
     setInterval(() => this.#forgetSilent(), SILENT_MS);
   }
 
-  /** @param {MessagePort} port of a tab, which sends the namespace that it shows, or null */
+  /** @param {MessagePort} port a tab's port, which sends its namespace or null */
   join(port) {
-    /** @type {Reader} */
-    const reader = { tell: message => port.postMessage(message), shows: null, heard: Date.now() };
+    /** @type {Tab} */
+    const tab = { send: message => port.postMessage(message), shows: null, lastSeen: Date.now() };
     port.onmessage = e => {
-      reader.heard = Date.now();
-      this.#readers.add(reader);
-      this.#show(reader, e.data);
+      tab.lastSeen = Date.now();
+      this.#tabs.add(tab);
+      this.#show(tab, e.data);
     };
   }
 
-  /** @param {Reader} reader @param {string|null} namespace */
-  #show(reader, namespace) {
-    if (reader.shows === namespace) return;
-    if (reader.shows !== null) this.#feeds.get(reader.shows)?.readers.delete(reader);
-    reader.shows = namespace;
+  /** @param {Tab} tab @param {string|null} namespace */
+  #show(tab, namespace) {
+    if (tab.shows === namespace) return;
+    if (tab.shows !== null) this.#feeds.get(tab.shows)?.tabs.delete(tab);
+    tab.shows = namespace;
     if (namespace !== null) {
       const feed = this.#feeds.get(namespace) ?? new Feed(namespace, this.#open);
       this.#feeds.set(namespace, feed);
-      feed.join(reader);
+      feed.join(tab);
     }
     this.#settle();
   }
 
-  /** The oldest of them have the streams. */
+  /** Stops unused feeds and assigns the streams to the oldest ones. */
   #settle() {
     for (const [namespace, feed] of this.#feeds) {
-      if (feed.readers.size) continue;
+      if (feed.tabs.size) continue;
       feed.stop();
       this.#feeds.delete(namespace);
     }
@@ -155,10 +154,10 @@ export class StreamHub {
   }
 
   #forgetSilent() {
-    for (const reader of this.#readers) {
-      if (Date.now() - reader.heard < SILENT_MS) continue;
-      this.#readers.delete(reader);
-      this.#show(reader, null);
+    for (const tab of this.#tabs) {
+      if (Date.now() - tab.lastSeen < SILENT_MS) continue;
+      this.#tabs.delete(tab);
+      this.#show(tab, null);
     }
   }
 }

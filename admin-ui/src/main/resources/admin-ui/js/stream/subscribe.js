@@ -1,12 +1,12 @@
-// A page's end of the event streams that all tabs share.
+// A tab's connection to the shared event streams.
 import { effect } from '../../vendor/ui.js';
 import { openEventStream } from '../api/urls.js';
 import { signInNeeded } from '../identity.js';
 import { StreamHub } from './hub.js';
 
-/** Another name whenever the messages change: an old worker lives on as long as an old tab does. */
+/** Change this name whenever the message format changes, because an old worker runs as long as an old tab is open. */
 const NAME = 'latchkey-events-2';
-/** More often than the hub forgets who is silent. */
+/** Must be shorter than the hub's timeout for inactive tabs. */
 const REPEAT_MS = 20_000;
 
 /** @typedef {import('./hub.js').Message} Message */
@@ -17,10 +17,10 @@ const subscribers = new Set();
 /** @type {MessagePort|null} */
 let port = null;
 
-/** Browsers without shared workers have a hub in each tab; hidden tabs have no stream there either. */
+/** Without SharedWorker support, each tab runs its own hub. Hidden tabs still open no stream. */
 function connect() {
   if (!('SharedWorker' in globalThis)) return hubOfThisTab();
-  // the Content-Security-Policy wants a word for each script that is named by a text
+  // the Content Security Policy requires a Trusted Types policy for script URLs
   const policy = /** @type {any} */ (globalThis).trustedTypes?.createPolicy(NAME, { createScriptURL: (/** @type {string} */ url) => url });
   const url = new URL('./worker.js', import.meta.url).href;
   const worker = new SharedWorker(policy ? policy.createScriptURL(url) : url, { type: 'module', name: NAME });
@@ -42,19 +42,18 @@ function listen(to) {
   };
 }
 
-/** The page shows one namespace at a time; to nobody while he has to sign in. */
+/** Announces the visible namespace, or null while the tab is hidden or signed out. */
 function announce() {
   const shown = document.hidden || signInNeeded.peek() ? undefined : [...subscribers].at(-1);
   port?.postMessage(shown?.namespace ?? null);
 }
 
 /**
- * Tells of the changes of a namespace while the page is seen, several at a time; an event `resync` means that all is to be
- * read again, as at the beginning, and when the page is seen again.
- *
+ * Delivers batches of changes while the page is visible. A `resync` event requires a reload; it is sent initially and when the page
+ * becomes visible again.
  * @param {string} namespace
  * @param {OnEvents} onEvents
- * @return a function that ends it
+ * @return a function that unsubscribes
  */
 export function subscribe(namespace, onEvents) {
   if (!port) listen(connect());

@@ -1,4 +1,4 @@
-// The one place of a browser that holds event streams, for as long as a tab is open.
+// Shared worker that holds the event streams of all tabs.
 import { openEventStream } from '../api/urls.js';
 import { StreamHub } from './hub.js';
 

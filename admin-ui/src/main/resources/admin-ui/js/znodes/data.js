@@ -1,4 +1,4 @@
-// The data of a znode, and a way to change them.
+// Displays and edits the data of a znode.
 import { html, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
 import { t } from '../i18n.js';
@@ -8,7 +8,7 @@ import { useSubmit } from '../hooks/requests.js';
 import { BinaryValue } from '../components/value-diff.js';
 import { toast } from '../state.js';
 
-/** @param content null without data @param version that a change names, so that nobody's is lost */
+/** @param content null if the znode has no data @param version the version on which a write is conditional */
 export function ZnodeData({ path, content, version, editing, onSaved }) {
   const [text, setText] = useState(content?.value ?? '');
   const [seen] = useState(version);

@@ -1,4 +1,4 @@
-// Making, copying and deleting znodes.
+// Dialogs that create, copy and delete znodes.
 import { html, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
 import { formatNumber, t } from '../i18n.js';
@@ -22,7 +22,7 @@ export function NewZnodeDialog({ parent, onClose, onDone }) {
       <button class="primary" type="submit" disabled=${busy}>${t('create')}</button></div></form></${Dialog}>`;
 }
 
-/** @param below how many znodes lie below it */
+/** @param below number of descendants */
 export function CopyZnodeDialog({ path, below, onClose, onDone }) {
   const { submit, busy, error } = useSubmit(async event => {
     const to = event.target.elements.to.value.trim();
@@ -38,7 +38,7 @@ export function CopyZnodeDialog({ path, below, onClose, onDone }) {
       <button class="primary" type="submit" disabled=${busy}>${t('tree.copy.go', { n: formatNumber(below + 1) })}</button></div></form></${Dialog}>`;
 }
 
-/** @param below how many znodes lie below it */
+/** @param below number of descendants */
 export function DeleteZnodeDialog({ path, stat, below, onClose, onDone }) {
   const [all, setAll] = useState(false);
   const { submit, busy, error } = useSubmit(async () => {
