@@ -30,23 +30,26 @@
   </scm>
 
   <modules>
-    <module>integrations/protocol</module>
+    <module>common/protocol</module>
+    <module>common/certificates</module>
     <module>zab-engine</module>
-    <module>integrations/released</module>
-    <module>integrations/certificates</module>
+    <module>testing/api-baseline</module>
     <module>lock-client</module>
     <module>admin-ui</module>
-    <module>integrations/simulator</module>
+    <module>testing/simulator</module>
     <module>config-center-server</module>
-    <module>integrations/other-centers</module>
-    <module>integrations/from-zookeeper</module>
-    <module>samples</module>
+    <module>integrations/config-center-adapters</module>
+    <module>integrations/zookeeper-migration</module>
+    <module>cli</module>
     <module>distribution</module>
+    <module>samples</module>
+    <module>testing/e2e</module>
     <module>integrations/latchkey-test</module>
     <module>integrations/latchkey-spring-boot-starter</module>
     <module>integrations/latchkey-microprofile-config</module>
     <module>integrations/latchkey-bom</module>
-    <module>integrations/truth</module>
+    <module>testing/architecture</module>
+    <module>testing/delivery</module>
     <module>benchmarks</module>
   </modules>
 
@@ -155,7 +158,7 @@
       </dependency>
       <dependency>
         <groupId>io.latchkey</groupId>
-        <artifactId>released</artifactId>
+        <artifactId>api-baseline</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -10,68 +10,23 @@
   </parent>
 
   <artifactId>distribution</artifactId>
-  <name>Latchkey CLI and distribution</name>
-  <description>The program: command line, local test servers, packages, and tests of it as it is shipped</description>
+  <name>Latchkey distribution</name>
+  <description>The executable jar, archive and Debian package</description>
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
 
-  <dependencyManagement>
-    <dependencies>
-      <dependency>
-        <!-- as the engine has it; else what tests need would decide which version is in the program -->
-        <groupId>org.jetbrains</groupId>
-        <artifactId>annotations</artifactId>
-        <version>13.0</version>
-      </dependency>
-    </dependencies>
-  </dependencyManagement>
-
   <dependencies>
     <dependency>
       <groupId>io.latchkey</groupId>
-      <artifactId>config-center-server</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.latchkey</groupId>
-      <artifactId>other-centers</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.latchkey</groupId>
-      <artifactId>from-zookeeper</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.latchkey</groupId>
-      <artifactId>lock-client</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.latchkey</groupId>
-      <artifactId>zab-engine</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.vertx</groupId>
-      <artifactId>vertx-core</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>info.picocli</groupId>
-      <artifactId>picocli</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.github.java-diff-utils</groupId>
-      <artifactId>java-diff-utils</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.slf4j</groupId>
-      <artifactId>slf4j-api</artifactId>
+      <artifactId>cli</artifactId>
+      <version>${project.version}</version>
     </dependency>
   </dependencies>
 
   <build>
     <resources>
-      <resource>
-        <directory>${project.basedir}/src/main/resources</directory>
-      </resource>
       <resource>
         <directory>${project.basedir}/..</directory>
         <includes>
@@ -301,38 +256,12 @@
           </execution>
         </executions>
       </plugin>
-      <plugin>
-        <!-- integrations/truth asks commands and browser too -->
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-jar-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>tests</id>
-            <goals>
-              <goal>test-jar</goal>
-            </goals>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-failsafe-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>processes</id>
-            <goals>
-              <goal>integration-test</goal>
-              <goal>verify</goal>
-            </goals>
-          </execution>
-        </executions>
-      </plugin>
     </plugins>
   </build>
 
   <profiles>
     <profile>
-      <!-- bin/latchkey builds with -Dprogram, to run the program: without tests, what they need, and the packages. -->
+      <!-- bin/latchkey builds with -Dprogram, which skips the packages. -->
       <id>program</id>
       <activation>
         <property>
@@ -344,102 +273,6 @@
         <assembly.skipAssembly>true</assembly.skipAssembly>
         <jdeb.skip>true</jdeb.skip>
       </properties>
-    </profile>
-    <profile>
-      <id>tests</id>
-      <activation>
-        <property>
-          <name>!program</name>
-        </property>
-      </activation>
-      <dependencies>
-        <dependency>
-          <groupId>io.latchkey</groupId>
-          <artifactId>released</artifactId>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>io.latchkey</groupId>
-          <artifactId>lock-client</artifactId>
-          <version>${project.version}</version>
-          <type>test-jar</type>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>io.latchkey</groupId>
-          <artifactId>samples</artifactId>
-          <version>${project.version}</version>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>com.google.jimfs</groupId>
-          <artifactId>jimfs</artifactId>
-          <version>1.3.1</version>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>org.apache.zookeeper</groupId>
-          <artifactId>zookeeper</artifactId>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>org.apache.zookeeper</groupId>
-          <artifactId>zookeeper-jute</artifactId>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>io.dropwizard.metrics</groupId>
-          <artifactId>metrics-core</artifactId>
-          <version>4.1.12.1</version>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>org.xerial.snappy</groupId>
-          <artifactId>snappy-java</artifactId>
-          <version>1.1.10.5</version>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>org.apache.curator</groupId>
-          <artifactId>curator-recipes</artifactId>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>org.seleniumhq.selenium</groupId>
-          <artifactId>selenium-chrome-driver</artifactId>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>org.seleniumhq.selenium</groupId>
-          <artifactId>selenium-support</artifactId>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <!-- for the script within, which looks for what keeps people from using a page -->
-          <groupId>com.deque.html.axe-core</groupId>
-          <artifactId>selenium</artifactId>
-          <version>4.11.1</version>
-          <scope>test</scope>
-          <exclusions>
-            <exclusion>
-              <groupId>*</groupId>
-              <artifactId>*</artifactId>
-            </exclusion>
-          </exclusions>
-        </dependency>
-        <dependency>
-          <!-- what zkCli needs -->
-          <groupId>commons-cli</groupId>
-          <artifactId>commons-cli</artifactId>
-          <version>1.9.0</version>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>com.tngtech.archunit</groupId>
-          <artifactId>archunit-junit5</artifactId>
-          <scope>test</scope>
-        </dependency>
-      </dependencies>
     </profile>
   </profiles>
 </project>

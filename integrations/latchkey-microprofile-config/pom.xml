@@ -43,7 +43,7 @@
     </dependency>
     <dependency>
       <groupId>io.latchkey</groupId>
-      <artifactId>released</artifactId>
+      <artifactId>api-baseline</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
