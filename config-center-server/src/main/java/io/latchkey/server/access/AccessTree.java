@@ -2,6 +2,7 @@ package io.latchkey.server.access;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import io.latchkey.server.view.Claim;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.Request;
 import io.latchkey.zab.tree.ZNode;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class AccessTree {
     /** The version of this node changes with everything below it. */
-    public static final String ROOT = "/latchkey/access";
+    public static final String ROOT = Claim.ACCESS;
 
     private static final String ABOVE_ROOT = "/latchkey";
 

@@ -1,5 +1,6 @@
 package io.latchkey.server.access;
 
+import io.latchkey.server.view.Claim;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.Change;
 import io.latchkey.zab.tree.DataTree;
@@ -30,10 +31,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class AuditRule implements WriteRule {
     private static final String CONFIG = "/config/";
-    private static final String FORCED_RELEASES = "/latchkey/forced-releases/";
-    private static final String DRAFTS = "/latchkey/drafts/";
-    private static final String GRAY = "/latchkey/gray/";
-    private static final String SETTINGS = "/latchkey/namespaces/";
+    private static final String FORCED_RELEASES = Claim.FORCED_RELEASES + "/";
+    private static final String DRAFTS = Claim.DRAFTS + "/";
+    private static final String GRAY = Claim.GRAY_RELEASES + "/";
+    private static final String SETTINGS = Claim.NAMESPACE_SETTINGS + "/";
 
     /** How the targets of keys begin, before their namespace. */
     private static final String KEYS = "config:";

@@ -1,9 +1,9 @@
 package io.latchkey.server.access;
 
-import io.latchkey.server.config.Authorship;
+import static java.util.Objects.requireNonNullElse;
+
 import io.latchkey.zab.tree.Caller;
 import io.latchkey.zab.tree.Id;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -22,13 +22,10 @@ public record Provenance(String who, String door, Origin origin) {
     static final Provenance SERVER = new Provenance("server", "", "server");
 
     /** Scheme of the id of somebody who has signed in. */
-    static final String USER = Authorship.USER;
+    public static final String USER = "latchkey";
+    /** Scheme of the ID of an application that authenticated with an access token. */
+    public static final String TOKEN = "latchkey-token";
 
-    static final String TOKEN = Authorship.TOKEN;
-    private static final String FROM = "latchkey-from";
-    private static final String DOOR = "latchkey-door";
-    private static final String WAY = "latchkey-way";
-    private static final String SAYS = "latchkey-says";
     private static final String IP = "ip";
 
     public Provenance(String who, String address, String door) {
@@ -51,12 +48,8 @@ public record Provenance(String who, String door, Origin origin) {
 
     /** Adds the request's origin for the audit log, without changing what the caller is permitted to do. */
     public Caller addOrigin(Caller caller) {
-        List<Id> ids = new ArrayList<>(caller.ids());
-        ids.add(new Id(FROM, address()));
-        ids.add(new Id(DOOR, door));
-        ids.add(new Id(WAY, origin.way()));
-        ids.add(new Id(SAYS, origin.saysInShort()));
-        return new Caller(List.copyOf(ids), caller.trusted());
+        return RequestMetadata.ofOrigin(address(), door, origin.way(), origin.saysInShort())
+                .addTo(caller);
     }
 
     public static Provenance of(Caller caller) {
@@ -65,15 +58,16 @@ public record Provenance(String who, String door, Origin origin) {
         if (caller.ids().isEmpty()) {
             return SERVER;
         }
-        String door = find(caller, DOOR, CLIENT_PORT);
+        RequestMetadata metadata = RequestMetadata.of(caller);
+        String door = requireNonNullElse(metadata.port(), CLIENT_PORT);
         boolean client = door.equals(CLIENT_PORT);
         return new Provenance(
                 who.isEmpty() ? Identity.ADMIN_KEY.toString() : who, // the only identity without a name
                 door,
                 new Origin(
-                        find(caller, FROM, find(caller, IP, "")),
-                        find(caller, WAY, client ? CLIENT_PORT : ""),
-                        client ? claimed(caller, who) : find(caller, SAYS, "")));
+                        requireNonNullElse(metadata.address(), find(caller, IP, "")),
+                        requireNonNullElse(metadata.channel(), client ? CLIENT_PORT : ""),
+                        client ? claimed(caller, who) : requireNonNullElse(metadata.clientInfo(), "")));
     }
 
     /** The name by which a client wants to be known to ACLs: it need not be that of a user. */
@@ -83,11 +77,6 @@ public record Provenance(String who, String door, Origin origin) {
     }
 
     private static String find(Caller caller, String scheme, String otherwise) {
-        for (Id id : caller.ids()) {
-            if (id.scheme().equals(scheme)) {
-                return id.id();
-            }
-        }
-        return otherwise;
+        return requireNonNullElse(RequestMetadata.find(caller, scheme), otherwise);
     }
 }

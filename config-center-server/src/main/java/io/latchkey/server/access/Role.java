@@ -1,6 +1,6 @@
 package io.latchkey.server.access;
 
-import io.latchkey.server.config.ConfigKey;
+import io.latchkey.protocol.ZPath;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -43,7 +43,8 @@ public record Role(String name, List<Rule> rules) {
         if (whole == null
                 || whole.name().equals(ADMIN)
                 || namespace.contains("*")
-                || ConfigKey.namespaceProblem(namespace) != null) {
+                || ZPath.nameProblem(namespace) != null
+                || ZPath.problem("/config/" + namespace) != null) {
             return null;
         }
         return new Role(

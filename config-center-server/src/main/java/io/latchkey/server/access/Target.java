@@ -1,15 +1,8 @@
 package io.latchkey.server.access;
 
 import io.latchkey.protocol.HistoryName;
-import io.latchkey.server.config.Belongings;
-import io.latchkey.server.config.ConfigKey;
-import io.latchkey.server.data.Backup;
-import io.latchkey.server.lock.ForcedReleases;
 import io.latchkey.server.view.Claim;
-import io.latchkey.zab.tree.Request;
-import java.util.List;
 import java.util.Locale;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,18 +18,6 @@ public record Target(Kind kind, String name) {
     private static final String ELECTION_ROOT = "elections";
     /** Below it, names are made up from the paths. */
     private static final String KEPT = "/latchkey/";
-
-    /** What the packages of the server keep there. */
-    static final List<Claim> CLAIMS = Stream.of(
-                    ConfigKey.CLAIMS,
-                    Belongings.CLAIMS,
-                    ForcedReleases.CLAIMS,
-                    List.of(
-                            Backup.CLAIM,
-                            new Claim(AccessTree.ROOT, Claim.By.SERVER),
-                            new Claim(Request.StoreMembers.PATH, Claim.By.SERVER)))
-            .flatMap(List::stream)
-            .toList();
 
     /**
      * Stands for something that does not tell which keys or locks it is about. No history has such a name, so only
@@ -134,7 +115,7 @@ public record Target(Kind kind, String name) {
     }
 
     private static @Nullable Claim claim(String name) {
-        for (Claim claim : CLAIMS) {
+        for (Claim claim : Claim.ALL) {
             if (claim.covers(name)) {
                 return claim;
             }

@@ -1,5 +1,6 @@
 package io.latchkey.server.config;
 
+import io.latchkey.server.access.Provenance;
 import io.latchkey.zab.tree.Caller;
 import io.latchkey.zab.tree.Id;
 import io.latchkey.zab.tree.Submission.Note;
@@ -12,11 +13,6 @@ public final class Authorship {
     public static final int AUTHOR_MAX = 200;
 
     public static final int COMMENT_MAX = 2_000;
-
-    /** Scheme of the id of a user who has signed in, which no client can prove by itself. */
-    public static final String USER = "latchkey";
-    /** The same of an application with a token. */
-    public static final String TOKEN = "latchkey-token";
 
     private static final char REPLACEMENT = '\ufffd';
 
@@ -44,9 +40,9 @@ public final class Authorship {
     private static @Nullable String provedName(Caller caller) {
         String claimed = null;
         for (Id id : caller.ids()) {
-            if (id.scheme().equals(USER)) {
+            if (id.scheme().equals(Provenance.USER)) {
                 return id.id();
-            } else if (id.scheme().equals(TOKEN)) {
+            } else if (id.scheme().equals(Provenance.TOKEN)) {
                 return "token " + id.id();
             } else if (claimed == null && id.scheme().equals("digest")) {
                 int colon = id.id().indexOf(':');

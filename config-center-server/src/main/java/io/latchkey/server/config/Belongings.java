@@ -17,16 +17,10 @@ import org.jspecify.annotations.Nullable;
  */
 public sealed interface Belongings extends ConfigWrite {
     /** Below it, what removed namespaces had; written by the server alone. */
-    String ROOT = "/latchkey/removed";
+    String ROOT = Claim.REMOVED_NAMESPACES;
 
     /** Below it, the gray releases of each namespace. Its folders stay, since their numbers go on. */
-    String GRAY = "/latchkey/gray";
-
-    List<Claim> CLAIMS = List.of(
-            new Claim(Drafts.ROOT, Claim.By.KEY),
-            new Claim(Releases.ROOT, Claim.By.NAMESPACE),
-            new Claim(GRAY, Claim.By.NAMESPACE),
-            new Claim(ROOT, Claim.By.NAMESPACE));
+    String GRAY = Claim.GRAY_RELEASES;
 
     List<String> KINDS = List.of(NamespaceSettings.ROOT, Drafts.ROOT, GRAY);
 

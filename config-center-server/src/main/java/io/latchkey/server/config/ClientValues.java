@@ -1,11 +1,10 @@
 package io.latchkey.server.config;
 
 import io.latchkey.protocol.ErrorCode;
+import io.latchkey.server.access.RequestMetadata;
 import io.latchkey.server.config.FormatSettings.CheckLevel;
 import io.latchkey.server.loop.QuietLog;
-import io.latchkey.zab.tree.Caller;
 import io.latchkey.zab.tree.DataTree;
-import io.latchkey.zab.tree.Id;
 import io.latchkey.zab.tree.Request;
 import io.latchkey.zab.tree.Txn;
 import io.latchkey.zab.tree.WriteRule;
@@ -13,7 +12,6 @@ import io.latchkey.zab.tree.ZNode;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -22,11 +20,10 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Values that clients of ZooKeeper's protocol publish where the namespace wants all values looked at. Their server
- * looks before the leader gets them, and says so by one more id of the {@link Caller}, which no client can prove.
+ * Validates values written through the client port, in namespaces that require it. The receiving server validates them
+ * before it forwards the request, and records that in the {@link RequestMetadata}.
  */
 public final class ClientValues {
-    private static final Id LOOKED_AT = new Id("latchkey-looked-at", "");
     /** What the leader puts behind the name, as far as the format of a key can depend on it. */
     private static final String ANY_NUMBER = "0000000000";
 
@@ -117,17 +114,6 @@ public final class ClientValues {
                 : key;
     }
 
-    /** The same caller, whose values have been looked at. */
-    public static Caller lookedAt(Caller caller) {
-        List<Id> ids = new ArrayList<>(caller.ids());
-        ids.add(LOOKED_AT);
-        return new Caller(List.copyOf(ids), caller.trusted());
-    }
-
-    static boolean isLookedAt(Caller caller) {
-        return caller.ids().contains(LOOKED_AT);
-    }
-
     /**
      * Refuses values of ZooKeeper's clients that no server has looked at, where the namespace wants that. This thread
      * can't look itself: a document of 1 MB can keep a parser busy for seconds, and it decides for the whole cluster.
@@ -138,14 +124,16 @@ public final class ClientValues {
 
         @Override
         public @Nullable ErrorCode refuses(DataTree before, Txn op, Context context) {
-            if (context.caller().trusted() || ClientValues.isLookedAt(context.caller())) {
-                return null; // the HTTP API looks too
+            if (context.caller().trusted()) {
+                return null; // The HTTP API validates its own writes.
             }
             boolean value = op instanceof Txn.Create create ? create.data() != null : op instanceof Txn.SetData;
             String path =
                     op instanceof Txn.Create create ? create.path() : op instanceof Txn.SetData set ? set.path() : "";
             ConfigKey key = value ? ConfigKey.at(path) : null;
-            if (key == null || !ClientValues.concerns(before, key)) {
+            if (key == null
+                    || !ClientValues.concerns(before, key)
+                    || RequestMetadata.of(context.caller()).validated()) {
                 return null;
             }
             log.warn(

@@ -2,8 +2,6 @@ package io.latchkey.server.config;
 
 import io.latchkey.protocol.HistoryName;
 import io.latchkey.protocol.ZPath;
-import io.latchkey.server.view.Claim;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,11 +14,6 @@ public record ConfigKey(String namespace, String key) {
     public static final String ROOT = "/config";
 
     public static final String HISTORY = HistoryName.ROOT;
-
-    public static final List<Claim> CLAIMS = List.of(
-            new Claim(HISTORY, Claim.By.KEY),
-            new Claim(HistoryEdit.DELETED, Claim.By.NAMESPACE),
-            new Claim(NamespaceSettings.ROOT, Claim.By.NAMESPACE));
 
     private static final String BELOW_ROOT = ROOT + "/";
 

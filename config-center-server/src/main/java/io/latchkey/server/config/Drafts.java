@@ -1,5 +1,6 @@
 package io.latchkey.server.config;
 
+import io.latchkey.server.view.Claim;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.ZNode;
 import io.vertx.core.buffer.Buffer;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record Drafts(DataTree tree, String namespace) {
     /** Below it, the drafts of each namespace; written by the server alone. */
-    static final String ROOT = "/latchkey/drafts";
+    static final String ROOT = Claim.DRAFTS;
 
     private static final String APPROVAL = "/approval";
     /** All that servers of earlier releases know of an approval. One is enough for them. */

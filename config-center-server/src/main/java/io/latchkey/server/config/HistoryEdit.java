@@ -1,6 +1,7 @@
 package io.latchkey.server.config;
 
 import io.latchkey.protocol.HistoryName;
+import io.latchkey.server.view.Claim;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.NodeKind;
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class HistoryEdit {
     /** Below it, the deleted keys of each namespace in the order of their deletion. */
-    static final String DELETED = "/latchkey/deleted";
+    static final String DELETED = Claim.DELETED_KEYS;
 
     private final DataTree before;
     private final ConfigKey key;

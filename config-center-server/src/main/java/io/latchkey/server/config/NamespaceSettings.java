@@ -1,5 +1,6 @@
 package io.latchkey.server.config;
 
+import io.latchkey.server.view.Claim;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.ZNode;
 import io.vertx.core.buffer.Buffer;
@@ -34,7 +35,7 @@ public record NamespaceSettings(
         int bytes,
         boolean auditReads) {
     /** Below it, the settings of each namespace; written by the server alone. */
-    public static final String ROOT = "/latchkey/namespaces";
+    public static final String ROOT = Claim.NAMESPACE_SETTINGS;
 
     public static final NamespaceSettings DEFAULT = new NamespaceSettings("", "", Review.NONE, 0, 0, 0, 0, 0, 0, false);
 

@@ -1,14 +1,12 @@
 package io.latchkey.server.config;
 
+import io.latchkey.server.access.RequestMetadata;
 import io.latchkey.zab.tree.Caller;
-import io.latchkey.zab.tree.Id;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a server of the HTTP API tells the leader of a release, beside its author and comment. It travels as one more id
- * of the {@link Caller}: leaders of earlier releases of this program pass over it. No client can prove such an id.
+ * The options of a release, which the HTTP API passes to the leader as {@link RequestMetadata}.
  *
  * @param restores see {@link Release#restores}
  * @param latest the release that must still be the newest of the namespace; {@link #ANY} if it doesn't matter
@@ -22,24 +20,17 @@ public record ReleaseMark(Release.Kind kind, int restores, int latest, boolean r
 
     static final ReleaseMark NONE = new ReleaseMark(Release.Kind.CHANGE, 0, ANY, false);
 
-    private static final String SCHEME = "latchkey-release";
     private static final int PARTS = 4;
 
     /** The same caller, whose change is such a release. */
     public Caller on(Caller caller) {
-        List<Id> ids = new ArrayList<>(caller.ids());
-        ids.add(new Id(SCHEME, kind + " " + restores + " " + latest + " " + reviewed));
-        return new Caller(List.copyOf(ids), caller.trusted());
+        return RequestMetadata.ofRelease(kind + " " + restores + " " + latest + " " + reviewed)
+                .addTo(caller);
     }
 
     static ReleaseMark of(Caller caller) {
-        for (Id id : caller.ids()) {
-            ReleaseMark mark = caller.trusted() && id.scheme().equals(SCHEME) ? parse(id.id()) : null;
-            if (mark != null) {
-                return mark;
-            }
-        }
-        return NONE;
+        String encoded = caller.trusted() ? RequestMetadata.of(caller).release() : null;
+        return encoded == null ? NONE : Objects.requireNonNullElse(parse(encoded), NONE);
     }
 
     /** Null if it comes from a later release of this program, and says something else. */

@@ -1,5 +1,6 @@
 package io.latchkey.server.config;
 
+import io.latchkey.server.view.Claim;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.ZNode;
 import java.util.ArrayList;
@@ -10,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /** The releases of one namespace as a tree has them. They are numbered without a gap. Any thread. */
 public final class Releases {
     /** Below it, the releases of each namespace; written by the server alone. */
-    static final String ROOT = "/latchkey/releases";
+    static final String ROOT = Claim.RELEASES;
     /** How many are kept unless the namespace says otherwise. */
     public static final int KEPT = 1_000;
 

@@ -1,21 +1,16 @@
 package io.latchkey.server.config;
 
+import io.latchkey.server.access.RequestMetadata;
 import io.latchkey.zab.tree.Caller;
-import io.latchkey.zab.tree.Id;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The trace that a change belongs to, as W3C's header {@code traceparent} has it. It travels to the leader as one more
- * id of the {@link Caller}: leaders of releases that don't keep it pass over it.
- */
+/** Parses the W3C {@code traceparent} header, which is stored with each version that the request creates. */
 public final class TraceContext {
     /** Of the request and of its answer. */
     public static final String HEADER = "traceparent";
 
-    private static final String SCHEME = "latchkey-trace";
     /** Version, trace, span, flags; neither is ff, or all zeros. */
     private static final Pattern FORM =
             Pattern.compile("(?!ff)[0-9a-f]{2}-(?!0{32})[0-9a-f]{32}-(?!0{16})[0-9a-f]{16}-[0-9a-f]{2}");
@@ -37,21 +32,11 @@ public final class TraceContext {
 
     /** The same caller, whose change belongs to that trace. */
     public static Caller with(Caller caller, @Nullable String trace) {
-        if (trace == null) {
-            return caller;
-        }
-        List<Id> ids = new ArrayList<>(caller.ids());
-        ids.add(new Id(SCHEME, trace));
-        return new Caller(List.copyOf(ids), caller.trusted());
+        return trace == null ? caller : RequestMetadata.ofTrace(trace).addTo(caller);
     }
 
     /** Empty if there is none. */
     static String of(Caller caller) {
-        for (Id id : caller.ids()) {
-            if (id.scheme().equals(SCHEME)) {
-                return id.id();
-            }
-        }
-        return "";
+        return Objects.requireNonNullElse(RequestMetadata.of(caller).trace(), "");
     }
 }

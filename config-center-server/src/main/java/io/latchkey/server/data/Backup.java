@@ -26,8 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A backup: a file with checksums that holds the tree as it was at one zxid. */
 public final class Backup {
-    private static final String PATH = "/latchkey/backup";
-    public static final Claim CLAIM = new Claim(PATH, Claim.By.SERVER);
+    private static final String PATH = Claim.BACKUP;
 
     private static final List<Acl> READ_ONLY = List.of(new Acl(Acl.READ, Id.ANYONE));
 

@@ -4,6 +4,7 @@ import io.latchkey.protocol.EntryName;
 import io.latchkey.protocol.ZPath;
 import io.latchkey.server.lock.Deadlocks.Deadlock;
 import io.latchkey.server.lock.Deadlocks.Deadlock.Wait;
+import io.latchkey.server.view.Claim;
 import io.latchkey.server.view.LoopView;
 import io.latchkey.zab.core.Role;
 import io.latchkey.zab.tree.Acl;
@@ -32,7 +33,7 @@ import org.slf4j.LoggerFactory;
  */
 final class DeadlockBreaker {
     /** The node whose children are the reasons, each named by the token of the deleted entry. */
-    static final String PATH = "/latchkey/deadlocks";
+    static final String PATH = Claim.DEADLOCKS;
 
     private static final Logger log = LoggerFactory.getLogger(DeadlockBreaker.class);
     private static final List<Acl> READ_ONLY = List.of(new Acl(Acl.READ, Id.ANYONE));

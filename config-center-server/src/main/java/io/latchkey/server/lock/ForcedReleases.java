@@ -32,10 +32,8 @@ import org.slf4j.LoggerFactory;
  */
 public record ForcedReleases(LoopView view) {
     /** The node whose children are the records. */
-    public static final String PATH = "/latchkey/forced-releases";
+    public static final String PATH = Claim.FORCED_RELEASES;
 
-    public static final List<Claim> CLAIMS =
-            List.of(new Claim(PATH, Claim.By.LOCKS), new Claim(DeadlockBreaker.PATH, Claim.By.LOCKS));
     /** How the paths of the records begin. */
     static final String BELOW = PATH + "/";
     /** How many records of each kind are kept. */

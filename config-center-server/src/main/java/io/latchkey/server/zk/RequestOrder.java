@@ -1,6 +1,7 @@
 package io.latchkey.server.zk;
 
 import io.latchkey.protocol.OpCode;
+import io.latchkey.server.access.RequestMetadata;
 import io.latchkey.server.config.ClientValues;
 import io.latchkey.server.loop.BufferCharge;
 import io.latchkey.server.view.LoopView.ReplyHandle;
@@ -184,7 +185,7 @@ final class RequestOrder {
         Submission submission = new Submission(
                 processor.sessionId(),
                 processor.attachment(),
-                one.valuesLookedAt ? ClientValues.lookedAt(caller) : caller,
+                one.valuesLookedAt ? RequestMetadata.VALIDATED.addTo(caller) : caller,
                 r.note(),
                 request);
         return loop.view().submit(submission, one);

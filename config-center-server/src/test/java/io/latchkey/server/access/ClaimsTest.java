@@ -30,6 +30,6 @@ class ClaimsTest {
                 }
             }
         }
-        assertThat(Target.CLAIMS).extracting(Claim::path).containsExactlyInAnyOrderElementsOf(used);
+        assertThat(Claim.ALL).extracting(Claim::path).containsExactlyInAnyOrderElementsOf(used);
     }
 }
