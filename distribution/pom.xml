@@ -138,7 +138,7 @@
                   <file>${project.basedir}/src/main/program/licenses/MIT.txt</file>
                 </transformer>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
-                  <mainClass>io.latchkey.server.Main</mainClass>
+                  <mainClass>io.latchkey.cli.Main</mainClass>
                   <manifestEntries>
                     <Implementation-Title>Latchkey</Implementation-Title>
                     <Implementation-Version>${project.version}</Implementation-Version>

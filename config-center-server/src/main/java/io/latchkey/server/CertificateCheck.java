@@ -1,10 +1,10 @@
 package io.latchkey.server;
 
-import io.latchkey.server.access.AuditSyslog;
-import io.latchkey.server.access.ClientTls;
-import io.latchkey.server.access.PortTls;
+import io.latchkey.server.audit.AuditSyslog;
 import io.latchkey.server.peer.PeerConfig;
 import io.latchkey.server.peer.PeerCredentials;
+import io.latchkey.server.security.tls.ClientTls;
+import io.latchkey.server.security.tls.PortTls;
 import io.latchkey.server.settings.ConfigException;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -12,7 +12,7 @@ import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.spi.ContextAwareBase;
 import ch.qos.logback.core.status.NopStatusListener;
 import ch.qos.logback.core.util.OptionHelper;
-import io.latchkey.server.loop.LogTrace;
+import io.latchkey.server.common.LogTrace;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 

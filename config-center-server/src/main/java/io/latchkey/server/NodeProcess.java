@@ -1,6 +1,6 @@
 package io.latchkey.server;
 
-import io.latchkey.server.loop.AcceptedConnections;
+import io.latchkey.server.common.AcceptedConnections;
 import io.latchkey.server.settings.Settings;
 import io.latchkey.zab.runtime.Divergence;
 import io.latchkey.zab.runtime.EngineStatus.PastDivergences;

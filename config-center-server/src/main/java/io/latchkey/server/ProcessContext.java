@@ -1,5 +1,6 @@
 package io.latchkey.server;
 
+import io.latchkey.cli.Main;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.List;

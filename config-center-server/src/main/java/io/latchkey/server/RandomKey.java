@@ -1,7 +1,7 @@
 package io.latchkey.server;
 
-import io.latchkey.zab.files.BusyFiles;
-import io.latchkey.zab.files.Rights;
+import io.latchkey.zab.platform.BusyFiles;
+import io.latchkey.zab.platform.Rights;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,14 +1,14 @@
 package io.latchkey.server;
 
 import io.latchkey.certificates.StoreFile;
-import io.latchkey.server.access.AuditSyslog;
-import io.latchkey.server.access.GroupRoles;
-import io.latchkey.server.access.OidcConfig;
-import io.latchkey.server.access.PortTls;
-import io.latchkey.server.access.PortTls.RevocationCheck;
-import io.latchkey.server.access.SaslUsers;
-import io.latchkey.server.access.UserName;
+import io.latchkey.server.audit.AuditSyslog;
 import io.latchkey.server.peer.PeerAddress;
+import io.latchkey.server.security.authn.SaslUsers;
+import io.latchkey.server.security.oidc.GroupRoles;
+import io.latchkey.server.security.oidc.OidcConfig;
+import io.latchkey.server.security.tls.PortTls;
+import io.latchkey.server.security.tls.PortTls.RevocationCheck;
+import io.latchkey.server.security.tls.UserName;
 import io.latchkey.server.settings.JaasFile;
 import io.latchkey.server.settings.Setting;
 import io.latchkey.server.settings.Settings;

@@ -38,7 +38,7 @@ class WallClockTest {
     /** Who reads the clock, and what for. */
     private static final Map<String, String> READERS = Map.of(
             "io.latchkey.zab.runtime.engine.EngineEnvironment.of", "the leader's, for the times in znodes' Stats",
-            "io.latchkey.server.loop.WallClock.nowMs",
+            "io.latchkey.server.common.WallClock.nowMs",
                     "told beside those times, so that ages can be reckoned; and ends tokens and certificates",
             "io.latchkey.server.zk.ConnectionFigures.opened", "since when a connection is open, as cons tells it");
 

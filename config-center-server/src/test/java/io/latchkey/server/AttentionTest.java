@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.latchkey.server.NodeVerticle.SelfCheck;
-import io.latchkey.server.loop.Attention;
+import io.latchkey.server.common.Attention;
 import io.latchkey.server.settings.Setting;
 import io.latchkey.server.settings.Settings;
 import io.vertx.core.json.JsonObject;

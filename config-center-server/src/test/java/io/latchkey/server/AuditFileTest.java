@@ -2,7 +2,7 @@ package io.latchkey.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.latchkey.server.data.BackupRestore;
+import io.latchkey.server.backup.BackupRestore;
 import io.latchkey.server.settings.Settings;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Files;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.client.testing.Ports;
 import io.latchkey.client.testing.Waiting;
-import io.latchkey.server.access.TestCertificate;
+import io.latchkey.server.security.tls.TestCertificate;
 import io.latchkey.server.settings.Settings;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;

@@ -8,7 +8,7 @@ import io.latchkey.client.ConfigView;
 import io.latchkey.client.testing.LogOfClass;
 import io.latchkey.client.testing.Ports;
 import io.latchkey.client.testing.Waiting;
-import io.latchkey.server.data.BackupRestore;
+import io.latchkey.server.backup.BackupRestore;
 import io.latchkey.server.settings.Setting;
 import io.latchkey.server.settings.Settings;
 import io.vertx.core.json.JsonObject;

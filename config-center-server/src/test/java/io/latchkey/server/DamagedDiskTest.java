@@ -4,8 +4,8 @@ import static io.latchkey.server.Nodes.create;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.latchkey.zab.codec.QuorumFormat;
 import io.latchkey.zab.core.QuorumConfig;
-import io.latchkey.zab.format.QuorumFormat;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -7,7 +7,7 @@ import io.latchkey.client.testing.Waiting;
 import io.latchkey.server.settings.Setting;
 import io.latchkey.server.settings.Settings;
 import io.latchkey.server.settings.SettingsLoader;
-import io.latchkey.zab.format.TreeFormat;
+import io.latchkey.zab.codec.TreeFormat;
 import io.latchkey.zab.storage.DiskConfig;
 import io.latchkey.zab.storage.DiskStorage;
 import io.latchkey.zab.storage.Storage;

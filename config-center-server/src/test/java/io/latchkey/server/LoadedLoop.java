@@ -1,7 +1,7 @@
 package io.latchkey.server;
 
-import io.latchkey.server.loop.AcceptedConnections;
-import io.latchkey.server.loop.LoopTurns;
+import io.latchkey.server.common.AcceptedConnections;
+import io.latchkey.server.common.LoopTurns;
 import io.latchkey.zab.disk.LoadedServer;
 import io.latchkey.zab.runtime.EngineConfig;
 import io.latchkey.zab.runtime.PeerTransport;

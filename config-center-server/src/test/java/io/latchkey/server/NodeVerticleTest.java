@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.latchkey.client.testing.Ports;
 import io.latchkey.client.testing.Waiting;
-import io.latchkey.server.access.TestCertificate;
+import io.latchkey.server.security.tls.TestCertificate;
 import io.latchkey.server.settings.Setting;
 import io.latchkey.server.settings.Settings;
 import io.latchkey.server.settings.SettingsLoader;

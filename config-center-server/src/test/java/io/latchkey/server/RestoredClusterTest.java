@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.client.testing.Ports;
 import io.latchkey.client.testing.Waiting;
-import io.latchkey.server.data.BackupRestore;
+import io.latchkey.server.backup.BackupRestore;
 import io.latchkey.server.settings.Setting;
 import io.latchkey.server.settings.Settings;
 import io.vertx.core.json.JsonObject;

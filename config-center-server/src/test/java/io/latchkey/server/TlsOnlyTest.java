@@ -8,7 +8,7 @@ import io.latchkey.client.ClientOptions;
 import io.latchkey.client.LockClient;
 import io.latchkey.client.internal.session.Authorities;
 import io.latchkey.client.testing.Ports;
-import io.latchkey.server.access.TestCertificate;
+import io.latchkey.server.security.tls.TestCertificate;
 import io.latchkey.server.settings.ConfigException;
 import io.latchkey.server.settings.Setting;
 import io.latchkey.server.settings.Settings;

@@ -1,7 +1,7 @@
 package io.latchkey.client;
 
-import io.latchkey.released.PublicApi;
-import io.latchkey.released.Released;
+import io.latchkey.testing.api.PublicApi;
+import io.latchkey.testing.api.Released;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 

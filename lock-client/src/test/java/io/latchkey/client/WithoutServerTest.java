@@ -6,8 +6,8 @@ import static io.latchkey.client.testing.Waiting.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.latchkey.client.internal.saved.SavedKey;
-import io.latchkey.client.internal.saved.SavedView;
+import io.latchkey.client.internal.snapshot.SavedKey;
+import io.latchkey.client.internal.snapshot.SavedView;
 import io.latchkey.client.testing.LogOfClass;
 import io.latchkey.client.testing.Ports;
 import io.latchkey.client.testing.StockServer;

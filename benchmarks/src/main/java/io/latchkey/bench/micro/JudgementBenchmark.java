@@ -1,13 +1,13 @@
 package io.latchkey.bench.micro;
 
-import io.latchkey.server.access.AccessTree;
-import io.latchkey.server.access.AuditRule;
-import io.latchkey.server.access.AuditTrail;
-import io.latchkey.server.access.ClientRights;
-import io.latchkey.server.access.Identity;
+import io.latchkey.server.audit.AuditRule;
+import io.latchkey.server.audit.AuditTrail;
 import io.latchkey.server.config.HistoryLimits;
 import io.latchkey.server.config.RevisionRule;
-import io.latchkey.server.zk.QuotaRule;
+import io.latchkey.server.replica.QuotaRule;
+import io.latchkey.server.security.authz.AccessTree;
+import io.latchkey.server.security.authz.ClientRights;
+import io.latchkey.server.security.authz.Identity;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.Caller;
 import io.latchkey.zab.tree.CreateMode;

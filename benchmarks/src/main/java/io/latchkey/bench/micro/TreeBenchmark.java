@@ -1,6 +1,6 @@
 package io.latchkey.bench.micro;
 
-import io.latchkey.zab.format.TxnFormat;
+import io.latchkey.zab.codec.TxnFormat;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.CreateMode;
 import io.latchkey.zab.tree.DataTree;

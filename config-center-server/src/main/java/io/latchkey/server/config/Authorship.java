@@ -1,6 +1,6 @@
 package io.latchkey.server.config;
 
-import io.latchkey.server.access.Provenance;
+import io.latchkey.server.security.authz.Provenance;
 import io.latchkey.zab.tree.Caller;
 import io.latchkey.zab.tree.Id;
 import io.latchkey.zab.tree.Submission.Note;

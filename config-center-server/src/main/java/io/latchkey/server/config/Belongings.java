@@ -1,7 +1,7 @@
 package io.latchkey.server.config;
 
 import io.latchkey.server.config.ConfigRefusal.Why;
-import io.latchkey.server.view.Claim;
+import io.latchkey.server.replica.Claim;
 import io.latchkey.zab.tree.CreateMode;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.Request;

@@ -2,7 +2,7 @@ package io.latchkey.server.config;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import io.latchkey.server.loop.MemoryBudget;
+import io.latchkey.server.common.MemoryBudget;
 import io.latchkey.zab.tree.ZNode;
 import java.util.function.Function;
 

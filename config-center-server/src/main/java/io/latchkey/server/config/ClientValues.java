@@ -1,9 +1,9 @@
 package io.latchkey.server.config;
 
 import io.latchkey.protocol.ErrorCode;
-import io.latchkey.server.access.RequestMetadata;
+import io.latchkey.server.common.QuietLog;
 import io.latchkey.server.config.FormatSettings.CheckLevel;
-import io.latchkey.server.loop.QuietLog;
+import io.latchkey.server.security.authz.RequestMetadata;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.Request;
 import io.latchkey.zab.tree.Txn;

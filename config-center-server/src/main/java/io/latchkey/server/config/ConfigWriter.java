@@ -3,7 +3,7 @@ package io.latchkey.server.config;
 import io.latchkey.protocol.ErrorCode;
 import io.latchkey.server.config.ConfigRefusal.Why;
 import io.latchkey.server.config.ConfigWrite.Plan;
-import io.latchkey.server.view.LoopView;
+import io.latchkey.server.replica.LoopView;
 import io.latchkey.zab.tree.Caller;
 import io.latchkey.zab.tree.Request;
 import io.latchkey.zab.tree.Submission;
@@ -34,8 +34,8 @@ public record ConfigWriter(LoopView view) {
      * Loop only.
      *
      * @param caller in whose name the change is made; must be trusted
-     * @return completed on the loop; fails with {@link ConfigRefusal}, {@link io.latchkey.server.view.NotServing},
-     *     {@link io.latchkey.server.view.ReadOnly} or {@link io.latchkey.server.view.Overloaded}
+     * @return completed on the loop; fails with {@link ConfigRefusal}, {@link io.latchkey.server.replica.NotServing},
+     *     {@link io.latchkey.server.replica.ReadOnly} or {@link io.latchkey.server.replica.Overloaded}
      */
     public Future<Done> perform(ConfigWrite write, @Nullable Note note, Caller caller) {
         view.catchUp();

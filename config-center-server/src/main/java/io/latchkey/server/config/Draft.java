@@ -1,7 +1,7 @@
 package io.latchkey.server.config;
 
-import io.latchkey.server.access.AccessRights;
-import io.latchkey.server.access.Persons;
+import io.latchkey.server.security.authz.AccessRights;
+import io.latchkey.server.security.authz.Persons;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,13 +1,13 @@
 package io.latchkey.server.config;
 
-import io.latchkey.server.access.AccessRights;
-import io.latchkey.server.access.AccessTree;
-import io.latchkey.server.access.Identity;
-import io.latchkey.server.access.Persons;
 import io.latchkey.server.config.ConfigRefusal.Conflict;
 import io.latchkey.server.config.ConfigRefusal.Why;
 import io.latchkey.server.config.ConfigWrite.Condition;
 import io.latchkey.server.config.NamespaceSettings.Review;
+import io.latchkey.server.security.authz.AccessRights;
+import io.latchkey.server.security.authz.AccessTree;
+import io.latchkey.server.security.authz.Identity;
+import io.latchkey.server.security.authz.Persons;
 import io.latchkey.zab.tree.CreateMode;
 import io.latchkey.zab.tree.Request;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.latchkey.server.config;
 
 import io.latchkey.protocol.HistoryName;
-import io.latchkey.server.view.Claim;
+import io.latchkey.server.replica.Claim;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.NodeKind;

@@ -1,7 +1,7 @@
 package io.latchkey.server.config;
 
 import io.latchkey.protocol.ZPath;
-import io.latchkey.server.zk.QuotaRule;
+import io.latchkey.server.replica.QuotaRule;
 import io.latchkey.zab.tree.Change;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.NamespaceUse;

@@ -1,7 +1,7 @@
 package io.latchkey.server.config;
 
-import io.latchkey.server.loop.WallClock;
-import io.latchkey.server.view.LoopView;
+import io.latchkey.server.common.WallClock;
+import io.latchkey.server.replica.LoopView;
 import io.latchkey.zab.runtime.ZabServer;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.Request;

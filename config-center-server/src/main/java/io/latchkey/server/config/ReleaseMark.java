@@ -1,6 +1,6 @@
 package io.latchkey.server.config;
 
-import io.latchkey.server.access.RequestMetadata;
+import io.latchkey.server.security.authz.RequestMetadata;
 import io.latchkey.zab.tree.Caller;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +18,7 @@ public record ReleaseMark(Release.Kind kind, int restores, int latest, boolean r
     /** Of a change that was approved where the namespace asks for that. */
     public static final ReleaseMark APPROVED = new ReleaseMark(Release.Kind.CHANGE, 0, ANY, true);
 
-    static final ReleaseMark NONE = new ReleaseMark(Release.Kind.CHANGE, 0, ANY, false);
+    public static final ReleaseMark NONE = new ReleaseMark(Release.Kind.CHANGE, 0, ANY, false);
 
     private static final int PARTS = 4;
 

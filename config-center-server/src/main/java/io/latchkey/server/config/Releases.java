@@ -1,6 +1,6 @@
 package io.latchkey.server.config;
 
-import io.latchkey.server.view.Claim;
+import io.latchkey.server.replica.Claim;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.ZNode;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.latchkey.server.config;
 
-import io.latchkey.server.access.Identity;
+import io.latchkey.server.security.authz.Identity;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.Collection;

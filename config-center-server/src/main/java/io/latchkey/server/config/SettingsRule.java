@@ -1,7 +1,7 @@
 package io.latchkey.server.config;
 
 import io.latchkey.protocol.ErrorCode;
-import io.latchkey.server.loop.QuietLog;
+import io.latchkey.server.common.QuietLog;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.Change;
 import io.latchkey.zab.tree.DataTree;

@@ -1,6 +1,6 @@
 package io.latchkey.server.config;
 
-import io.latchkey.server.access.RequestMetadata;
+import io.latchkey.server.security.authz.RequestMetadata;
 import io.latchkey.zab.tree.Caller;
 import java.util.Objects;
 import java.util.regex.Pattern;

@@ -1,7 +1,7 @@
 package io.latchkey.server.config;
 
-import io.latchkey.server.loop.WorkerPool;
-import io.latchkey.server.view.Overloaded;
+import io.latchkey.server.common.WorkerPool;
+import io.latchkey.server.replica.Overloaded;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

@@ -1,8 +1,8 @@
 package io.latchkey.server.http;
 
 import io.latchkey.protocol.Sha256;
-import io.latchkey.server.http.request.EntityTag;
-import io.latchkey.server.http.request.Responses;
+import io.latchkey.server.http.support.EntityTag;
+import io.latchkey.server.http.support.Responses;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;

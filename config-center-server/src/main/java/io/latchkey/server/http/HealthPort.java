@@ -1,6 +1,6 @@
 package io.latchkey.server.http;
 
-import io.latchkey.server.loop.AcceptedConnections;
+import io.latchkey.server.common.AcceptedConnections;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpConnection;

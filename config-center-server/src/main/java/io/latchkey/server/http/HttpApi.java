@@ -1,27 +1,27 @@
 package io.latchkey.server.http;
 
-import io.latchkey.server.access.AccessTree;
-import io.latchkey.server.access.AuditLog;
-import io.latchkey.server.access.FirstByte;
-import io.latchkey.server.access.PasswordChecker;
-import io.latchkey.server.access.TlsFault;
+import io.latchkey.server.audit.AuditLog;
+import io.latchkey.server.common.AcceptedConnections;
+import io.latchkey.server.common.MemoryBudget;
+import io.latchkey.server.common.MemoryLedger;
+import io.latchkey.server.common.QuietLog;
+import io.latchkey.server.common.SharedPort;
 import io.latchkey.server.config.ChangeIndex;
 import io.latchkey.server.config.KeyIndex;
-import io.latchkey.server.follow.FeedHub;
-import io.latchkey.server.http.request.ConnectionGate;
-import io.latchkey.server.http.request.HttpConfig;
-import io.latchkey.server.http.request.HttpDependencies;
-import io.latchkey.server.http.request.HttpLoop;
-import io.latchkey.server.http.request.HttpReads;
-import io.latchkey.server.http.request.OtherClients;
-import io.latchkey.server.http.request.Problem;
-import io.latchkey.server.loop.AcceptedConnections;
-import io.latchkey.server.loop.MemoryBudget;
-import io.latchkey.server.loop.MemoryLedger;
-import io.latchkey.server.loop.QuietLog;
-import io.latchkey.server.loop.SharedPort;
+import io.latchkey.server.delivery.FeedHub;
+import io.latchkey.server.http.support.ConnectionGate;
+import io.latchkey.server.http.support.HttpConfig;
+import io.latchkey.server.http.support.HttpDependencies;
+import io.latchkey.server.http.support.HttpLoop;
+import io.latchkey.server.http.support.HttpReads;
+import io.latchkey.server.http.support.OtherClients;
+import io.latchkey.server.http.support.Problem;
 import io.latchkey.server.peer.PeerAddress;
-import io.latchkey.server.view.LoopView;
+import io.latchkey.server.replica.LoopView;
+import io.latchkey.server.security.authn.PasswordChecker;
+import io.latchkey.server.security.authz.AccessTree;
+import io.latchkey.server.security.tls.FirstByte;
+import io.latchkey.server.security.tls.TlsFault;
 import io.netty.channel.Channel;
 import io.vertx.core.Context;
 import io.vertx.core.DeploymentOptions;
@@ -307,7 +307,7 @@ public final class HttpApi {
      * @param shown newest zxid that any client was told of
      * @param otherClients those of other configuration centers
      * @param port where HTTP is served
-     * @param nacosPort see {@link io.latchkey.server.http.request.OtherCenters}
+     * @param nacosPort see {@link io.latchkey.server.http.support.OtherCenters}
      */
     record HttpContext(
             HttpConfig config,

@@ -3,9 +3,9 @@ package io.latchkey.server.lock;
 import io.latchkey.protocol.EntryName;
 import io.latchkey.protocol.ErrorCode;
 import io.latchkey.protocol.ZPath;
-import io.latchkey.server.loop.LogTrace;
-import io.latchkey.server.view.Claim;
-import io.latchkey.server.view.LoopView;
+import io.latchkey.server.common.LogTrace;
+import io.latchkey.server.replica.Claim;
+import io.latchkey.server.replica.LoopView;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.Caller;
 import io.latchkey.zab.tree.CreateMode;
@@ -68,8 +68,8 @@ public record ForcedReleases(LoopView view) {
      * Takes the entry away.
      *
      * @param caller in whose name this is done; must be trusted
-     * @return completed on the loop; fails with {@link NoSuchEntry}, {@link io.latchkey.server.view.NotServing}, {@link
-     *     io.latchkey.server.view.ReadOnly} or {@link io.latchkey.server.view.Overloaded}
+     * @return completed on the loop; fails with {@link NoSuchEntry}, {@link io.latchkey.server.replica.NotServing}, {@link
+     *     io.latchkey.server.replica.ReadOnly} or {@link io.latchkey.server.replica.Overloaded}
      */
     public Future<ForcedRelease.Done> perform(Order order, Caller caller) {
         LogTrace trace = LogTrace.current();

@@ -1,6 +1,6 @@
 package io.latchkey.server.lock;
 
-import io.latchkey.server.zk.SessionIds;
+import io.latchkey.server.replica.SessionIds;
 import java.util.concurrent.Semaphore;
 
 /**

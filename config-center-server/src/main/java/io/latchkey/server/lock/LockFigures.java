@@ -1,10 +1,10 @@
 package io.latchkey.server.lock;
 
+import io.latchkey.server.common.WallClock;
 import io.latchkey.server.lock.LockFigures.End;
 import io.latchkey.server.lock.LockFigures.Histogram;
 import io.latchkey.server.lock.LockFigures.Top;
-import io.latchkey.server.loop.WallClock;
-import io.latchkey.server.ops.MetricText;
+import io.latchkey.server.monitoring.MetricText;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;

@@ -1,9 +1,9 @@
 package io.latchkey.server.lock;
 
+import io.latchkey.server.common.WallClock;
 import io.latchkey.server.lock.Deadlocks.Deadlock;
-import io.latchkey.server.loop.WallClock;
-import io.latchkey.server.view.LoopView;
-import io.latchkey.server.view.LoopView.LoopObserver;
+import io.latchkey.server.replica.LoopView;
+import io.latchkey.server.replica.LoopView.LoopObserver;
 import io.latchkey.zab.runtime.ZabServer;
 import io.latchkey.zab.runtime.ZabServer.Batch;
 import io.latchkey.zab.runtime.ZabServer.Committed;

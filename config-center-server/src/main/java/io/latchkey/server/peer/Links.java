@@ -1,6 +1,6 @@
 package io.latchkey.server.peer;
 
-import io.latchkey.server.loop.QuietLog;
+import io.latchkey.server.common.QuietLog;
 import io.latchkey.zab.runtime.PeerTransport.Listener;
 import io.netty.buffer.ByteBuf;
 import io.vertx.core.Context;

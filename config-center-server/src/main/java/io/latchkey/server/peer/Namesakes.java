@@ -1,7 +1,7 @@
 package io.latchkey.server.peer;
 
-import io.latchkey.server.loop.Attention;
-import io.latchkey.server.loop.QuietLog;
+import io.latchkey.server.common.Attention;
+import io.latchkey.server.common.QuietLog;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package io.latchkey.server.peer;
 
 import io.latchkey.certificates.StoreFile;
-import io.latchkey.server.access.PortTls;
-import io.latchkey.server.access.PortTls.RevocationCheck;
-import io.latchkey.server.access.UserName;
+import io.latchkey.server.security.tls.PortTls;
+import io.latchkey.server.security.tls.PortTls.RevocationCheck;
+import io.latchkey.server.security.tls.UserName;
 import io.vertx.core.http.ClientAuth;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;

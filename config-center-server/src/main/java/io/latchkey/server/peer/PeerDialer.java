@@ -1,8 +1,8 @@
 package io.latchkey.server.peer;
 
-import io.latchkey.server.access.PortTls;
-import io.latchkey.server.loop.QuietLog;
+import io.latchkey.server.common.QuietLog;
 import io.latchkey.server.peer.HandshakeMessage.Refusal;
+import io.latchkey.server.security.tls.PortTls;
 import io.netty.channel.ConnectTimeoutException;
 import io.vertx.core.Vertx;
 import io.vertx.core.net.NetClient;

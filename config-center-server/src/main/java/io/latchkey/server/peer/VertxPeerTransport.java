@@ -1,9 +1,9 @@
 package io.latchkey.server.peer;
 
-import io.latchkey.server.access.PortTls;
-import io.latchkey.server.loop.LoopTurns;
-import io.latchkey.server.loop.QuietLog;
+import io.latchkey.server.common.LoopTurns;
+import io.latchkey.server.common.QuietLog;
 import io.latchkey.server.peer.HandshakeMessage.Refusal;
+import io.latchkey.server.security.tls.PortTls;
 import io.latchkey.zab.runtime.PeerTransport;
 import io.vertx.core.Context;
 import io.vertx.core.Future;

@@ -1,9 +1,9 @@
 package io.latchkey.server.settings;
 
-import io.latchkey.server.access.AuditKind;
-import io.latchkey.server.http.request.OtherCenters.OtherCenter;
-import io.latchkey.server.http.request.TrustedProxies;
-import io.latchkey.server.ops.ServerEntry;
+import io.latchkey.server.audit.AuditKind;
+import io.latchkey.server.http.support.OtherCenters.OtherCenter;
+import io.latchkey.server.http.support.TrustedProxies;
+import io.latchkey.server.membership.ServerEntry;
 import io.latchkey.server.peer.PeerAddress;
 import java.math.BigInteger;
 import java.net.URI;

@@ -1,11 +1,11 @@
 package io.latchkey.server.settings;
 
-import io.latchkey.server.access.AuditKind;
-import io.latchkey.server.access.TokenLives;
-import io.latchkey.server.http.request.OtherCenters.OtherCenter;
-import io.latchkey.server.ops.ServerEntry;
+import io.latchkey.server.audit.AuditKind;
+import io.latchkey.server.http.support.OtherCenters.OtherCenter;
+import io.latchkey.server.membership.ServerEntry;
 import io.latchkey.server.peer.PeerAddress;
 import io.latchkey.server.peer.PeerCredentials;
+import io.latchkey.server.security.account.TokenLives;
 import io.latchkey.zab.runtime.PeerTransport;
 import java.net.URI;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.latchkey.server.settings;
 
-import io.latchkey.server.ops.ServerEntry;
-import io.latchkey.server.ops.ZooKeeperServers;
+import io.latchkey.server.membership.ServerEntry;
+import io.latchkey.server.membership.ZooKeeperServers;
 import io.latchkey.server.peer.PeerAddress;
 import io.latchkey.server.settings.ResolvedSettings.SourcedValue;
 import io.latchkey.server.settings.ResolvedSettings.SourcedValue.Source;

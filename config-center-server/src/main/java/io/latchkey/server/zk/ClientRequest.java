@@ -2,7 +2,7 @@ package io.latchkey.server.zk;
 
 import io.latchkey.protocol.ErrorCode;
 import io.latchkey.protocol.OpCode;
-import io.latchkey.server.follow.Receipt;
+import io.latchkey.server.delivery.Receipt;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.Request;
 import io.latchkey.zab.tree.Submission.Note;

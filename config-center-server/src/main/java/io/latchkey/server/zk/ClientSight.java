@@ -1,9 +1,9 @@
 package io.latchkey.server.zk;
 
 import io.latchkey.protocol.ErrorCode;
-import io.latchkey.server.access.ReadScope;
-import io.latchkey.server.access.ReadScope.Sight;
-import io.latchkey.server.access.SeenNodes;
+import io.latchkey.server.security.authz.ReadScope;
+import io.latchkey.server.security.authz.ReadScope.Sight;
+import io.latchkey.server.security.authz.SeenNodes;
 import io.latchkey.zab.tree.AccessRules;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.Caller;

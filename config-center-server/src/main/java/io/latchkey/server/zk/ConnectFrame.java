@@ -1,6 +1,7 @@
 package io.latchkey.server.zk;
 
 import io.latchkey.protocol.Extension;
+import io.latchkey.server.replica.SessionIds;
 import io.latchkey.zab.tree.Session;
 
 /**
@@ -23,7 +24,7 @@ record ConnectFrame(
         boolean takesReadOnly,
         int extension,
         boolean seeksLeader) {
-    static final int PASSWORD_BYTES = 16;
+    static final int PASSWORD_BYTES = SessionIds.PASSWORD_BYTES;
 
     private static final int FLAGS_VERSION = 2;
     private static final int BEHIND_VERSION = 3;

@@ -1,7 +1,7 @@
 package io.latchkey.server.zk;
 
 import io.latchkey.protocol.OpCode;
-import io.latchkey.server.ops.ClientFigures;
+import io.latchkey.server.monitoring.ClientFigures;
 import java.nio.channels.SelectionKey;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLongArray;

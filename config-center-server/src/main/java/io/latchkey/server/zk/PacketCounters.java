@@ -1,6 +1,6 @@
 package io.latchkey.server.zk;
 
-import io.latchkey.server.ops.ServerReport;
+import io.latchkey.server.monitoring.ServerReport;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;

@@ -1,14 +1,14 @@
 package io.latchkey.server.zk;
 
 import io.latchkey.protocol.ErrorCode;
-import io.latchkey.server.access.AccessRights;
-import io.latchkey.server.access.ClientRights;
-import io.latchkey.server.ops.EnsembleMembers;
-import io.latchkey.server.ops.MembershipChange;
-import io.latchkey.server.ops.ServerEntry;
-import io.latchkey.server.ops.ZooKeeperServers;
+import io.latchkey.server.membership.EnsembleMembers;
+import io.latchkey.server.membership.MembershipChange;
+import io.latchkey.server.membership.ServerEntry;
+import io.latchkey.server.membership.ZooKeeperServers;
+import io.latchkey.server.security.authz.AccessRights;
+import io.latchkey.server.security.authz.ClientRights;
+import io.latchkey.zab.codec.QuorumFormat;
 import io.latchkey.zab.core.QuorumConfig;
-import io.latchkey.zab.format.QuorumFormat;
 import io.latchkey.zab.tree.AccessRules;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.Caller;

@@ -1,8 +1,8 @@
 package io.latchkey.server.zk;
 
 import io.latchkey.protocol.ErrorCode;
-import io.latchkey.server.loop.BufferCharge;
-import io.latchkey.server.loop.MemoryLedger;
+import io.latchkey.server.common.BufferCharge;
+import io.latchkey.server.common.MemoryLedger;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;

@@ -2,7 +2,7 @@ package io.latchkey.server.zk;
 
 import io.latchkey.protocol.ErrorCode;
 import io.latchkey.protocol.OpCode;
-import io.latchkey.server.follow.Receipt.Refusal;
+import io.latchkey.server.delivery.Receipt.Refusal;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.CreateMode;
 import io.latchkey.zab.tree.Request;

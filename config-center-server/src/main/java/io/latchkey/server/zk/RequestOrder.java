@@ -1,11 +1,11 @@
 package io.latchkey.server.zk;
 
 import io.latchkey.protocol.OpCode;
-import io.latchkey.server.access.RequestMetadata;
+import io.latchkey.server.common.BufferCharge;
 import io.latchkey.server.config.ClientValues;
-import io.latchkey.server.loop.BufferCharge;
-import io.latchkey.server.view.LoopView.ReplyHandle;
-import io.latchkey.server.view.LoopView.SyncHandle;
+import io.latchkey.server.replica.LoopView.ReplyHandle;
+import io.latchkey.server.replica.LoopView.SyncHandle;
+import io.latchkey.server.security.authz.RequestMetadata;
 import io.latchkey.zab.runtime.ZabServer.Committed;
 import io.latchkey.zab.tree.Caller;
 import io.latchkey.zab.tree.Request;

@@ -2,12 +2,12 @@ package io.latchkey.server.zk;
 
 import io.latchkey.protocol.ErrorCode;
 import io.latchkey.protocol.OpCode;
-import io.latchkey.server.access.AuditLog;
-import io.latchkey.server.access.ClientRights;
-import io.latchkey.server.access.ClientRights.ClientReads;
-import io.latchkey.server.access.ReadScope.Sight;
+import io.latchkey.server.audit.AuditLog;
 import io.latchkey.server.config.ClientValues;
-import io.latchkey.server.ops.TraceMask;
+import io.latchkey.server.monitoring.TraceMask;
+import io.latchkey.server.security.authz.ClientRights;
+import io.latchkey.server.security.authz.ClientRights.ClientReads;
+import io.latchkey.server.security.authz.ReadScope.Sight;
 import io.latchkey.zab.runtime.ZabServer.Committed;
 import io.latchkey.zab.tree.AccessRules;
 import io.latchkey.zab.tree.Acl;

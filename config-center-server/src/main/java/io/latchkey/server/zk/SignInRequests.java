@@ -1,12 +1,12 @@
 package io.latchkey.server.zk;
 
 import io.latchkey.protocol.ErrorCode;
-import io.latchkey.server.access.AccessRights;
-import io.latchkey.server.access.ClientRights;
-import io.latchkey.server.access.Identity;
-import io.latchkey.server.access.Proof;
-import io.latchkey.server.access.SaslDigest;
-import io.latchkey.server.access.User;
+import io.latchkey.server.security.authn.SaslDigest;
+import io.latchkey.server.security.authz.AccessRights;
+import io.latchkey.server.security.authz.ClientRights;
+import io.latchkey.server.security.authz.Identity;
+import io.latchkey.server.security.authz.Proof;
+import io.latchkey.server.security.authz.User;
 import io.latchkey.zab.tree.Caller;
 import io.latchkey.zab.tree.Id;
 import io.vertx.core.Future;

@@ -1,7 +1,7 @@
 package io.latchkey.server.zk;
 
-import io.latchkey.server.access.PasswordChecker;
-import io.latchkey.server.access.SaslUsers;
+import io.latchkey.server.security.authn.PasswordChecker;
+import io.latchkey.server.security.authn.SaslUsers;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,15 +1,15 @@
 package io.latchkey.server.zk;
 
-import io.latchkey.server.access.AccessRights;
-import io.latchkey.server.access.ClientRights;
-import io.latchkey.server.access.Identity;
-import io.latchkey.server.access.PasswordChecker;
-import io.latchkey.server.access.Proof;
-import io.latchkey.server.access.Provenance;
-import io.latchkey.server.access.SaslDigest;
-import io.latchkey.server.access.TokenText;
-import io.latchkey.server.access.User;
-import io.latchkey.server.loop.WallClock;
+import io.latchkey.server.common.WallClock;
+import io.latchkey.server.security.authn.PasswordChecker;
+import io.latchkey.server.security.authn.SaslDigest;
+import io.latchkey.server.security.authz.AccessRights;
+import io.latchkey.server.security.authz.ClientRights;
+import io.latchkey.server.security.authz.Identity;
+import io.latchkey.server.security.authz.Proof;
+import io.latchkey.server.security.authz.Provenance;
+import io.latchkey.server.security.authz.TokenText;
+import io.latchkey.server.security.authz.User;
 import io.latchkey.zab.tree.Caller;
 import io.latchkey.zab.tree.Id;
 import io.vertx.core.Future;

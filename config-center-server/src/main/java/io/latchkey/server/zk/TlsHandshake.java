@@ -1,7 +1,7 @@
 package io.latchkey.server.zk;
 
-import io.latchkey.server.access.FirstByte;
-import io.latchkey.server.access.PortTls;
+import io.latchkey.server.security.tls.FirstByte;
+import io.latchkey.server.security.tls.PortTls;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.ssl.SslHandler;

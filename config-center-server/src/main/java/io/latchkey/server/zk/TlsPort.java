@@ -1,6 +1,6 @@
 package io.latchkey.server.zk;
 
-import io.latchkey.server.access.PortTls;
+import io.latchkey.server.security.tls.PortTls;
 import java.io.IOException;
 
 /**

@@ -1,6 +1,6 @@
 package io.latchkey.server.zk;
 
-import io.latchkey.server.ops.MinAvgMax;
+import io.latchkey.server.monitoring.MinAvgMax;
 import java.util.concurrent.atomic.AtomicLongArray;
 
 /** Counts values of one kind. One loop writes, any thread may read, perhaps a moment late. */

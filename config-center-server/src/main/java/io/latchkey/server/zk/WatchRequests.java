@@ -1,7 +1,7 @@
 package io.latchkey.server.zk;
 
 import io.latchkey.protocol.ErrorCode;
-import io.latchkey.server.view.LoopView;
+import io.latchkey.server.replica.LoopView;
 import io.latchkey.zab.tree.NewBeginning;
 import io.latchkey.zab.tree.ZNode;
 import java.util.List;

@@ -2,11 +2,11 @@ package io.latchkey.server.zk;
 
 import io.latchkey.protocol.ErrorCode;
 import io.latchkey.protocol.ZPath;
-import io.latchkey.server.loop.BufferCharge;
-import io.latchkey.server.loop.MemoryAccount;
-import io.latchkey.server.ops.MinAvgMax;
-import io.latchkey.server.ops.ServerReport;
-import io.latchkey.server.ops.WatchList;
+import io.latchkey.server.common.BufferCharge;
+import io.latchkey.server.common.MemoryAccount;
+import io.latchkey.server.monitoring.MinAvgMax;
+import io.latchkey.server.monitoring.ServerReport;
+import io.latchkey.server.monitoring.WatchList;
 import io.latchkey.zab.runtime.ZabServer.Committed;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.Change;

@@ -1,11 +1,11 @@
 package io.latchkey.server.zk;
 
 import io.latchkey.protocol.OpCode;
-import io.latchkey.server.loop.BufferCharge;
-import io.latchkey.server.loop.MemoryAccount;
-import io.latchkey.server.loop.MemoryLedger;
-import io.latchkey.server.ops.ClientFigures;
-import io.latchkey.server.ops.FourLetterWords;
+import io.latchkey.server.common.BufferCharge;
+import io.latchkey.server.common.MemoryAccount;
+import io.latchkey.server.common.MemoryLedger;
+import io.latchkey.server.monitoring.ClientFigures;
+import io.latchkey.server.zkadmin.FourLetterWords;
 import io.latchkey.zab.runtime.ZabServer.ServerState;
 import io.latchkey.zab.tree.NewBeginning;
 import io.latchkey.zab.tree.Session;

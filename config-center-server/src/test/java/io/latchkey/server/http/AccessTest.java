@@ -3,8 +3,8 @@ package io.latchkey.server.http;
 import static io.latchkey.server.http.Served.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.latchkey.server.http.request.Endpoint;
-import io.latchkey.server.http.request.Need;
+import io.latchkey.server.http.support.Endpoint;
+import io.latchkey.server.http.support.Need;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

@@ -4,8 +4,8 @@ import static io.latchkey.server.http.Served.json;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.latchkey.server.follow.DeliveryTable;
-import io.latchkey.server.ops.EnsembleMembers;
+import io.latchkey.server.delivery.DeliveryTable;
+import io.latchkey.server.membership.EnsembleMembers;
 import io.latchkey.server.zk.SignInRule;
 import io.latchkey.server.zk.TestNode;
 import io.latchkey.server.zk.ZkServer;

@@ -2,7 +2,7 @@ package io.latchkey.server.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.latchkey.server.http.request.HttpLimits;
+import io.latchkey.server.http.support.HttpLimits;
 import io.vertx.core.json.JsonObject;
 import java.net.http.HttpResponse;
 import java.util.concurrent.CompletableFuture;

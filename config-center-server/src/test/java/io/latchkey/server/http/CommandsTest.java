@@ -2,7 +2,7 @@ package io.latchkey.server.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.latchkey.server.ops.AdminCommands;
+import io.latchkey.server.zkadmin.AdminCommands;
 import io.vertx.core.json.JsonObject;
 import java.net.http.HttpResponse;
 import java.util.List;

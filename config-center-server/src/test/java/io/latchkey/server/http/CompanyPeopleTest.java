@@ -3,8 +3,8 @@ package io.latchkey.server.http;
 import static io.latchkey.server.http.Served.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.latchkey.server.access.FakeProvider;
-import io.latchkey.server.access.OidcConfig;
+import io.latchkey.server.security.oidc.FakeProvider;
+import io.latchkey.server.security.oidc.OidcConfig;
 import io.latchkey.server.settings.Setting;
 import io.latchkey.zab.tree.Request;
 import io.latchkey.zab.tree.ZNode;

@@ -2,8 +2,8 @@ package io.latchkey.server.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.latchkey.server.http.request.HttpConfig;
-import io.latchkey.server.http.request.HttpLimits;
+import io.latchkey.server.http.support.HttpConfig;
+import io.latchkey.server.http.support.HttpLimits;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

@@ -3,7 +3,7 @@ package io.latchkey.server.http;
 import static io.latchkey.server.http.Served.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.latchkey.server.access.DoorTable;
+import io.latchkey.server.security.authz.DoorTable;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

@@ -5,7 +5,7 @@ import static io.latchkey.server.http.Served.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.server.config.HistoryLimits;
-import io.latchkey.server.http.request.HttpLimits;
+import io.latchkey.server.http.support.HttpLimits;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.CreateMode;
 import io.latchkey.zab.tree.Request;

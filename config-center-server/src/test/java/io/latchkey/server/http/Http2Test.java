@@ -3,7 +3,7 @@ package io.latchkey.server.http;
 import static io.latchkey.server.http.Served.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.latchkey.server.http.request.HttpLimits;
+import io.latchkey.server.http.support.HttpLimits;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpClientAgent;
 import io.vertx.core.http.HttpClientOptions;

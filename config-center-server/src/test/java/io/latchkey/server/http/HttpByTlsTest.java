@@ -3,8 +3,8 @@ package io.latchkey.server.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.client.internal.session.Authorities;
-import io.latchkey.server.access.PortTls;
-import io.latchkey.server.access.TestCertificate;
+import io.latchkey.server.security.tls.PortTls;
+import io.latchkey.server.security.tls.TestCertificate;
 import io.latchkey.server.settings.Setting;
 import io.latchkey.server.settings.Settings;
 import io.vertx.core.http.ClientAuth;

@@ -3,9 +3,9 @@ package io.latchkey.server.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.latchkey.server.http.request.HttpReads;
-import io.latchkey.server.http.request.Problem;
-import io.latchkey.server.view.LoopView;
+import io.latchkey.server.http.support.HttpReads;
+import io.latchkey.server.http.support.Problem;
+import io.latchkey.server.replica.LoopView;
 import io.latchkey.zab.runtime.ZabServer.ReplyTo;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.Request;

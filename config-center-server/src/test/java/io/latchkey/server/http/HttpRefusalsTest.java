@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.latchkey.client.testing.LogOfClass;
 import io.latchkey.client.testing.Waiting;
-import io.latchkey.server.access.TestCertificate;
+import io.latchkey.server.security.tls.TestCertificate;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;

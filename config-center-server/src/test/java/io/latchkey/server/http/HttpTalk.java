@@ -2,7 +2,7 @@ package io.latchkey.server.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.latchkey.server.view.LoopView;
+import io.latchkey.server.replica.LoopView;
 import io.latchkey.zab.runtime.ZabServer;
 import io.latchkey.zab.runtime.ZabServer.Batch;
 import io.latchkey.zab.runtime.ZabServer.Committed;

@@ -5,7 +5,7 @@ import static io.latchkey.server.http.Served.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.server.http.ScriptedEngine.Course;
-import io.latchkey.server.http.request.HttpLimits;
+import io.latchkey.server.http.support.HttpLimits;
 import io.latchkey.zab.runtime.EngineStatus.DiskStatus;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.CreateMode;

@@ -8,7 +8,7 @@ import io.latchkey.client.LockLease;
 import io.latchkey.client.testing.LogOfClass;
 import io.latchkey.client.testing.Tools;
 import io.latchkey.client.testing.Waiting;
-import io.latchkey.server.ops.MetricText;
+import io.latchkey.server.monitoring.MetricText;
 import io.latchkey.server.settings.Settings;
 import io.latchkey.zab.runtime.EngineStatus.DiskStatus;
 import io.latchkey.zab.tree.Acl;

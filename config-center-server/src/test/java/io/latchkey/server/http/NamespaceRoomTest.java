@@ -3,12 +3,12 @@ package io.latchkey.server.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.protocol.ErrorCode;
+import io.latchkey.server.common.MemoryBudget;
 import io.latchkey.server.config.HistoryLimits;
 import io.latchkey.server.config.SettingsRule;
-import io.latchkey.server.loop.MemoryBudget;
-import io.latchkey.server.ops.DataRoom;
-import io.latchkey.server.ops.EnsembleMembers;
-import io.latchkey.server.zk.QuotaRule;
+import io.latchkey.server.membership.DataRoom;
+import io.latchkey.server.membership.EnsembleMembers;
+import io.latchkey.server.replica.QuotaRule;
 import io.latchkey.zab.core.QuorumConfig;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.CreateMode;

@@ -4,7 +4,7 @@ import static io.latchkey.server.http.Served.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.client.testing.Waiting;
-import io.latchkey.server.http.request.Endpoint;
+import io.latchkey.server.http.support.Endpoint;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.CreateMode;
 import io.latchkey.zab.tree.Request;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.latchkey.client.ClientOptions;
 import io.latchkey.client.ConfigClient;
 import io.latchkey.client.ConfigView;
-import io.latchkey.server.http.request.Endpoint;
+import io.latchkey.server.http.support.Endpoint;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonObject;
 import java.net.http.HttpResponse;

@@ -2,7 +2,7 @@ package io.latchkey.server.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.latchkey.server.http.request.Endpoint;
+import io.latchkey.server.http.support.Endpoint;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.CreateMode;
 import io.latchkey.zab.tree.Request;

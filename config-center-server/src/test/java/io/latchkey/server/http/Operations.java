@@ -1,14 +1,14 @@
 package io.latchkey.server.http;
 
-import io.latchkey.server.access.AccessTree;
 import io.latchkey.server.config.ChangeIndex;
 import io.latchkey.server.config.KeyIndex;
-import io.latchkey.server.follow.FeedHub;
+import io.latchkey.server.delivery.FeedHub;
 import io.latchkey.server.http.config.EventRoutes;
-import io.latchkey.server.http.request.Endpoint;
-import io.latchkey.server.http.request.HttpLoop;
-import io.latchkey.server.http.request.HttpReads;
-import io.latchkey.server.view.LoopView;
+import io.latchkey.server.http.support.Endpoint;
+import io.latchkey.server.http.support.HttpLoop;
+import io.latchkey.server.http.support.HttpReads;
+import io.latchkey.server.replica.LoopView;
+import io.latchkey.server.security.authz.AccessTree;
 import io.vertx.core.buffer.Buffer;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;

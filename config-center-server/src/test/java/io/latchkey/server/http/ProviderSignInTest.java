@@ -15,7 +15,7 @@ import com.nimbusds.jwt.SignedJWT;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.latchkey.client.testing.Ports;
-import io.latchkey.server.access.OidcConfig;
+import io.latchkey.server.security.oidc.OidcConfig;
 import io.latchkey.server.settings.Settings;
 import io.latchkey.zab.tree.Request;
 import io.latchkey.zab.tree.ZNode;

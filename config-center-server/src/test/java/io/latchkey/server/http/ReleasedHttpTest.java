@@ -1,6 +1,6 @@
 package io.latchkey.server.http;
 
-import io.latchkey.released.Released;
+import io.latchkey.testing.api.Released;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;

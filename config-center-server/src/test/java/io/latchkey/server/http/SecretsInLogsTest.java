@@ -9,7 +9,7 @@ import ch.qos.logback.classic.spi.IThrowableProxy;
 import ch.qos.logback.core.AppenderBase;
 import io.latchkey.client.testing.Ports;
 import io.latchkey.client.testing.Waiting;
-import io.latchkey.server.access.TestCertificate;
+import io.latchkey.server.security.tls.TestCertificate;
 import io.latchkey.server.settings.Setting;
 import io.vertx.core.Vertx;
 import java.io.IOException;

@@ -3,9 +3,9 @@ package io.latchkey.server.http;
 import static io.latchkey.server.http.Served.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.latchkey.server.loop.MemoryBudget;
-import io.latchkey.server.ops.DataRoom;
-import io.latchkey.server.ops.EnsembleMembers;
+import io.latchkey.server.common.MemoryBudget;
+import io.latchkey.server.membership.DataRoom;
+import io.latchkey.server.membership.EnsembleMembers;
 import io.latchkey.zab.core.QuorumConfig;
 import io.latchkey.zab.tree.Request;
 import io.vertx.core.json.JsonArray;

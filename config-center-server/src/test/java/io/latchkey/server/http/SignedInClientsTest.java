@@ -10,7 +10,7 @@ import io.latchkey.client.LatchkeyException;
 import io.latchkey.client.LockClient;
 import io.latchkey.client.LockLease;
 import io.latchkey.client.ServiceUnavailableException;
-import io.latchkey.server.access.TestCertificate;
+import io.latchkey.server.security.tls.TestCertificate;
 import io.latchkey.server.settings.Setting;
 import io.latchkey.server.settings.Settings;
 import io.vertx.core.json.JsonArray;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.client.testing.LogOfClass;
 import io.latchkey.client.testing.Waiting;
-import io.latchkey.server.access.PortTls;
-import io.latchkey.server.access.TestCertificate;
-import io.latchkey.server.http.request.ConnectionGate;
-import io.latchkey.server.http.request.HttpLimits;
+import io.latchkey.server.http.support.ConnectionGate;
+import io.latchkey.server.http.support.HttpLimits;
+import io.latchkey.server.security.tls.PortTls;
+import io.latchkey.server.security.tls.TestCertificate;
 import io.vertx.core.http.ClientAuth;
 import java.io.IOException;
 import java.net.InetAddress;

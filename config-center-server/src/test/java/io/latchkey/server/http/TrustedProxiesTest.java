@@ -3,7 +3,7 @@ package io.latchkey.server.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import io.latchkey.server.http.request.TrustedProxies;
+import io.latchkey.server.http.support.TrustedProxies;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -2,8 +2,8 @@ package io.latchkey.server.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.latchkey.server.access.OverdueSignIns;
-import io.latchkey.server.access.TokenLives;
+import io.latchkey.server.security.account.OverdueSignIns;
+import io.latchkey.server.security.account.TokenLives;
 import io.latchkey.server.settings.Setting;
 import io.latchkey.server.settings.Settings;
 import io.vertx.core.http.HttpMethod;

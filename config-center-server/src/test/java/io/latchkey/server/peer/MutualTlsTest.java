@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.client.testing.LogOfClass;
 import io.latchkey.client.testing.Waiting;
-import io.latchkey.server.access.TestCertificate;
-import io.latchkey.server.access.TestRevocations;
+import io.latchkey.server.security.tls.TestCertificate;
+import io.latchkey.server.security.tls.TestRevocations;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -3,7 +3,7 @@ package io.latchkey.server.peer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.client.testing.Waiting;
-import io.latchkey.server.loop.QuietLog;
+import io.latchkey.server.common.QuietLog;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;

@@ -7,7 +7,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
-import io.latchkey.server.loop.QuietLog;
+import io.latchkey.server.common.QuietLog;
 import io.latchkey.server.peer.HandshakeMessage.Refusal;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.latchkey.server.ServerConfig;
-import io.latchkey.server.access.PortTls;
-import io.latchkey.server.http.request.AdminKey;
-import io.latchkey.server.http.request.OtherCenters;
-import io.latchkey.server.http.request.OtherClusters;
-import io.latchkey.server.ops.ServerEntry;
+import io.latchkey.server.http.support.AdminKey;
+import io.latchkey.server.http.support.OtherCenters;
+import io.latchkey.server.http.support.OtherClusters;
+import io.latchkey.server.membership.ServerEntry;
 import io.latchkey.server.peer.PeerAddress;
 import io.latchkey.server.peer.PeerCredentials;
+import io.latchkey.server.security.tls.PortTls;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

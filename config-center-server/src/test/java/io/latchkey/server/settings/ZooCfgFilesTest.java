@@ -3,7 +3,7 @@ package io.latchkey.server.settings;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.server.ServerConfig;
-import io.latchkey.server.ops.ServerEntry;
+import io.latchkey.server.membership.ServerEntry;
 import io.latchkey.server.peer.PeerAddress;
 import io.latchkey.server.zk.ZkConfig;
 import io.latchkey.server.zk.ZkRules;

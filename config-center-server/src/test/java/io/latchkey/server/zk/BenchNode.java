@@ -3,7 +3,7 @@ package io.latchkey.server.zk;
 import io.latchkey.client.testing.Bench;
 import io.latchkey.client.testing.TestServer;
 import io.latchkey.server.lock.LockWatch;
-import io.latchkey.server.ops.EnsembleMembers;
+import io.latchkey.server.membership.EnsembleMembers;
 import io.latchkey.zab.runtime.EngineConfig;
 import io.latchkey.zab.runtime.ZabServer;
 import io.latchkey.zab.runtime.engine.Recorder;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.protocol.ErrorCode;
 import io.latchkey.protocol.OpCode;
-import io.latchkey.server.access.ClientRights;
-import io.latchkey.server.access.DoorTable;
-import io.latchkey.server.access.TokenText;
+import io.latchkey.server.security.authz.ClientRights;
+import io.latchkey.server.security.authz.DoorTable;
+import io.latchkey.server.security.authz.TokenText;
 import io.latchkey.zab.runtime.ZabServer.ReplyTo;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.CreateMode;

@@ -12,7 +12,7 @@ import io.latchkey.client.testing.Waiting;
 import io.latchkey.protocol.ErrorCode;
 import io.latchkey.protocol.OpCode;
 import io.latchkey.server.WithThreeServers;
-import io.latchkey.server.access.TestCertificate;
+import io.latchkey.server.security.tls.TestCertificate;
 import io.latchkey.server.settings.Setting;
 import io.latchkey.server.settings.Settings;
 import io.vertx.core.json.JsonObject;

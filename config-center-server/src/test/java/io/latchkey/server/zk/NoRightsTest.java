@@ -3,7 +3,7 @@ package io.latchkey.server.zk;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.protocol.OpCode;
-import io.latchkey.server.access.ClientRights;
+import io.latchkey.server.security.authz.ClientRights;
 import io.latchkey.zab.runtime.ZabServer.ReplyTo;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.CreateMode;

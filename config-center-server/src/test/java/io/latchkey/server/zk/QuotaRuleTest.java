@@ -3,6 +3,7 @@ package io.latchkey.server.zk;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.protocol.ErrorCode;
+import io.latchkey.server.replica.QuotaRule;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.CreateMode;
 import io.latchkey.zab.tree.Leader;

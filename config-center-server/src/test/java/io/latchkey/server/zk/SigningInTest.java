@@ -2,8 +2,8 @@ package io.latchkey.server.zk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.latchkey.server.access.ClientRights;
-import io.latchkey.server.access.Identity;
+import io.latchkey.server.security.authz.ClientRights;
+import io.latchkey.server.security.authz.Identity;
 import io.latchkey.zab.tree.Caller;
 import io.latchkey.zab.tree.Id;
 import java.util.List;

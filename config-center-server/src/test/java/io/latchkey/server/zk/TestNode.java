@@ -1,10 +1,10 @@
 package io.latchkey.server.zk;
 
-import io.latchkey.server.ops.EnsembleMembers;
+import io.latchkey.server.membership.EnsembleMembers;
+import io.latchkey.zab.codec.TreeFormat;
 import io.latchkey.zab.core.QuorumConfig;
 import io.latchkey.zab.core.ZabConfig;
 import io.latchkey.zab.core.Zxid;
-import io.latchkey.zab.format.TreeFormat;
 import io.latchkey.zab.runtime.EngineConfig;
 import io.latchkey.zab.runtime.PeerTransport;
 import io.latchkey.zab.runtime.ZabServer;

@@ -2,8 +2,8 @@ package io.latchkey.server.zk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.latchkey.server.loop.MemoryBudget;
-import io.latchkey.server.loop.MemoryLedger;
+import io.latchkey.server.common.MemoryBudget;
+import io.latchkey.server.common.MemoryLedger;
 import io.latchkey.zab.tree.Acl;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -3,7 +3,7 @@ package io.latchkey.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.latchkey.server.clientsof.GrpcConnection;
+import io.latchkey.compat.nacos.GrpcConnection;
 import io.latchkey.server.settings.Setting;
 import io.latchkey.server.settings.Settings;
 import java.net.InetAddress;

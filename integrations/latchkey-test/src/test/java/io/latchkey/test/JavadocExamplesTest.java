@@ -2,7 +2,7 @@ package io.latchkey.test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.latchkey.released.JavadocExamples;
+import io.latchkey.testing.api.JavadocExamples;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

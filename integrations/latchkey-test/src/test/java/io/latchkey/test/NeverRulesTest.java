@@ -30,10 +30,10 @@ class NeverRulesTest {
                     "io.latchkey.server.zk..",
                     "io.latchkey.server.http..",
                     "io.latchkey.server.peer..",
-                    "io.latchkey.server.cli..",
-                    "io.latchkey.server.view..",
+                    "io.latchkey.cli..",
+                    "io.latchkey.server.replica..",
                     "io.latchkey.zab.core..",
-                    "io.latchkey.zab.format..");
+                    "io.latchkey.zab.codec..");
 
     @ArchTest
     static final ArchRule ONLY_NODES_RUN_SERVERS = noClasses()

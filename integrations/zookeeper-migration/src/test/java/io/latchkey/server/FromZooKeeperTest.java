@@ -3,9 +3,9 @@ package io.latchkey.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.client.testing.StockServer;
+import io.latchkey.migration.zookeeper.OfflineExport;
+import io.latchkey.migration.zookeeper.OfflineImport;
 import io.latchkey.server.settings.Settings;
-import io.latchkey.server.zookeeper.OfflineExport;
-import io.latchkey.server.zookeeper.OfflineImport;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

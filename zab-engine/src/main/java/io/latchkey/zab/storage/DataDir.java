@@ -1,6 +1,6 @@
 package io.latchkey.zab.storage;
 
-import io.latchkey.zab.files.BusyFiles;
+import io.latchkey.zab.platform.BusyFiles;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;

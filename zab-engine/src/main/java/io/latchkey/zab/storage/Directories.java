@@ -1,8 +1,8 @@
 package io.latchkey.zab.storage;
 
-import io.latchkey.zab.files.BusyFiles;
-import io.latchkey.zab.files.Platform;
-import io.latchkey.zab.files.Rights;
+import io.latchkey.zab.platform.BusyFiles;
+import io.latchkey.zab.platform.Platform;
+import io.latchkey.zab.platform.Rights;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;

@@ -1,10 +1,10 @@
 package io.latchkey.zab.storage;
 
+import io.latchkey.zab.codec.FormatException;
+import io.latchkey.zab.codec.QuorumFormat;
 import io.latchkey.zab.core.DurableState;
 import io.latchkey.zab.core.Proposal;
 import io.latchkey.zab.core.QuorumConfig;
-import io.latchkey.zab.format.FormatException;
-import io.latchkey.zab.format.QuorumFormat;
 import io.latchkey.zab.storage.Journal.JournalRecord;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;

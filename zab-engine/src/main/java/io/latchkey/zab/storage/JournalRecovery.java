@@ -1,7 +1,7 @@
 package io.latchkey.zab.storage;
 
 import io.latchkey.zab.core.Zxid;
-import io.latchkey.zab.files.BusyFiles;
+import io.latchkey.zab.platform.BusyFiles;
 import io.latchkey.zab.storage.Journal.JournalRecord;
 import java.io.IOException;
 import java.nio.ByteBuffer;

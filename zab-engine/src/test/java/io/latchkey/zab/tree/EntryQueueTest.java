@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.protocol.EntryName;
 import io.latchkey.protocol.EntryName.EntryKind;
-import io.latchkey.zab.format.TreeFormat;
+import io.latchkey.zab.codec.TreeFormat;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

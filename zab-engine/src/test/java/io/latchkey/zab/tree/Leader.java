@@ -2,8 +2,8 @@ package io.latchkey.zab.tree;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.latchkey.zab.format.SubmissionFormat;
-import io.latchkey.zab.format.TxnFormat;
+import io.latchkey.zab.codec.SubmissionFormat;
+import io.latchkey.zab.codec.TxnFormat;
 import io.latchkey.zab.tree.DataTree.Applied;
 import io.latchkey.zab.tree.Txn.TxnRecord;
 import java.nio.charset.StandardCharsets;

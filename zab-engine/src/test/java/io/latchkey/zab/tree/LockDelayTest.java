@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.latchkey.protocol.ErrorCode;
 import io.latchkey.protocol.LockDelay;
 import io.latchkey.protocol.ZPath;
-import io.latchkey.zab.format.TreeFormat;
+import io.latchkey.zab.codec.TreeFormat;
 import io.latchkey.zab.runtime.leader.LockDelays;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

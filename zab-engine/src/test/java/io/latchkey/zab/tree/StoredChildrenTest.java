@@ -2,7 +2,7 @@ package io.latchkey.zab.tree;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.latchkey.zab.format.TreeFormat;
+import io.latchkey.zab.codec.TreeFormat;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

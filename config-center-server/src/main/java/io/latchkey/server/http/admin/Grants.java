@@ -1,12 +1,12 @@
 package io.latchkey.server.http.admin;
 
-import io.latchkey.server.access.AccessRefusal;
-import io.latchkey.server.access.AccessRights;
-import io.latchkey.server.access.Identity;
-import io.latchkey.server.access.Role;
-import io.latchkey.server.access.Rule;
-import io.latchkey.server.http.request.Problem;
-import io.latchkey.server.http.request.Visitor;
+import io.latchkey.server.http.support.Problem;
+import io.latchkey.server.http.support.Visitor;
+import io.latchkey.server.security.account.AccessRefusal;
+import io.latchkey.server.security.authz.AccessRights;
+import io.latchkey.server.security.authz.Identity;
+import io.latchkey.server.security.authz.Role;
+import io.latchkey.server.security.authz.Rule;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;

@@ -1,8 +1,8 @@
 package io.latchkey.server.http.config;
 
 import io.latchkey.server.config.KeyChange;
-import io.latchkey.server.http.request.Json;
-import io.latchkey.server.http.request.Problem;
+import io.latchkey.server.http.support.Json;
+import io.latchkey.server.http.support.Problem;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 import java.util.List;

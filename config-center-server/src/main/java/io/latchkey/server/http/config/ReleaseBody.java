@@ -1,7 +1,5 @@
 package io.latchkey.server.http.config;
 
-import io.latchkey.server.access.Target;
-import io.latchkey.server.access.Verb;
 import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.ConfigWrite;
 import io.latchkey.server.config.ConfigWrite.Condition;
@@ -9,9 +7,11 @@ import io.latchkey.server.config.DraftWrite;
 import io.latchkey.server.config.DraftWrite.Seen;
 import io.latchkey.server.config.Edit;
 import io.latchkey.server.config.ReleaseWrite;
-import io.latchkey.server.http.request.ApiRequest;
-import io.latchkey.server.http.request.BodyFields;
-import io.latchkey.server.http.request.Problem;
+import io.latchkey.server.http.support.ApiRequest;
+import io.latchkey.server.http.support.BodyFields;
+import io.latchkey.server.http.support.Problem;
+import io.latchkey.server.security.authz.Target;
+import io.latchkey.server.security.authz.Verb;
 import io.latchkey.zab.tree.Submission.Note;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

@@ -1,17 +1,17 @@
 package io.latchkey.server.http.config;
 
-import io.latchkey.server.access.Target;
 import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.KeyScan;
 import io.latchkey.server.config.KeyScan.KeySearch;
-import io.latchkey.server.http.request.ApiRequest;
-import io.latchkey.server.http.request.Endpoint;
-import io.latchkey.server.http.request.HttpLoop;
-import io.latchkey.server.http.request.Json;
-import io.latchkey.server.http.request.Need;
-import io.latchkey.server.http.request.Problem;
-import io.latchkey.server.http.request.Reply;
-import io.latchkey.server.http.request.Visitor;
+import io.latchkey.server.http.support.ApiRequest;
+import io.latchkey.server.http.support.Endpoint;
+import io.latchkey.server.http.support.HttpLoop;
+import io.latchkey.server.http.support.Json;
+import io.latchkey.server.http.support.Need;
+import io.latchkey.server.http.support.Problem;
+import io.latchkey.server.http.support.Reply;
+import io.latchkey.server.http.support.Visitor;
+import io.latchkey.server.security.authz.Target;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;

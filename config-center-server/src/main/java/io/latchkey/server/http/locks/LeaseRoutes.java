@@ -7,18 +7,18 @@ import static io.vertx.core.http.HttpMethod.PUT;
 import io.latchkey.protocol.EntryName;
 import io.latchkey.protocol.ErrorCode;
 import io.latchkey.protocol.ZPath;
-import io.latchkey.server.access.Verb;
-import io.latchkey.server.http.request.ApiRequest;
-import io.latchkey.server.http.request.BodyFields;
-import io.latchkey.server.http.request.Endpoint;
-import io.latchkey.server.http.request.HttpLoop;
-import io.latchkey.server.http.request.Json;
-import io.latchkey.server.http.request.Need;
-import io.latchkey.server.http.request.Problem;
-import io.latchkey.server.http.request.Reply;
+import io.latchkey.server.http.support.ApiRequest;
+import io.latchkey.server.http.support.BodyFields;
+import io.latchkey.server.http.support.Endpoint;
+import io.latchkey.server.http.support.HttpLoop;
+import io.latchkey.server.http.support.Json;
+import io.latchkey.server.http.support.Need;
+import io.latchkey.server.http.support.Problem;
+import io.latchkey.server.http.support.Reply;
 import io.latchkey.server.lock.LeaseCredentials;
 import io.latchkey.server.lock.LeaseService;
 import io.latchkey.server.lock.LockInspection;
+import io.latchkey.server.security.authz.Verb;
 import io.latchkey.zab.runtime.ZabServer.Committed;
 import io.latchkey.zab.tree.Caller;
 import io.latchkey.zab.tree.DataTree;
@@ -183,7 +183,7 @@ public record LeaseRoutes(HttpLoop loop) {
             loop.engine().touch(new long[] {session.id()});
         }
 
-        /** As {@link io.latchkey.server.view.LoopView#submit}; fails with {@link Problem#leaseGone} too. */
+        /** As {@link io.latchkey.server.replica.LoopView#submit}; fails with {@link Problem#leaseGone} too. */
         Future<Committed> submit(Session session, Request request) {
             return submit(session, request, 0);
         }

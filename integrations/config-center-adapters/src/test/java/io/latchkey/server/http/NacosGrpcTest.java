@@ -1,11 +1,11 @@
 package io.latchkey.server.http;
 
-import static io.latchkey.server.clientsof.GrpcConnection.END;
-import static io.latchkey.server.clientsof.GrpcConnection.key;
+import static io.latchkey.compat.nacos.GrpcConnection.END;
+import static io.latchkey.compat.nacos.GrpcConnection.key;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.client.testing.Waiting;
-import io.latchkey.server.clientsof.GrpcConnection;
+import io.latchkey.compat.nacos.GrpcConnection;
 import io.latchkey.server.settings.Setting;
 import io.latchkey.server.settings.Settings;
 import io.vertx.core.buffer.Buffer;

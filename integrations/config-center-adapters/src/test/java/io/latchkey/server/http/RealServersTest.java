@@ -2,8 +2,8 @@ package io.latchkey.server.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.latchkey.server.clientsof.GrpcConnection;
-import io.latchkey.server.http.request.OtherCenters.OtherCenter;
+import io.latchkey.compat.nacos.GrpcConnection;
+import io.latchkey.server.http.support.OtherCenters.OtherCenter;
 import io.latchkey.server.settings.Settings;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

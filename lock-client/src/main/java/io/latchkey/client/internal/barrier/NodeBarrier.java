@@ -1,10 +1,10 @@
 package io.latchkey.client.internal.barrier;
 
 import io.latchkey.client.DBarrier;
+import io.latchkey.client.internal.recipe.NamedNode;
+import io.latchkey.client.internal.recipe.NodeWait;
 import io.latchkey.client.internal.session.ClientCore;
-import io.latchkey.client.internal.watch.NamedNode;
 import io.latchkey.client.internal.watch.NodeState;
-import io.latchkey.client.internal.watch.NodeWait;
 import io.latchkey.client.internal.watch.NodeWatches;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;

@@ -2,6 +2,7 @@ package io.latchkey.client.internal.config;
 
 import io.latchkey.client.ConnectionState;
 import io.latchkey.client.ServiceUnavailableException;
+import io.latchkey.client.internal.recipe.Failures;
 import io.latchkey.client.internal.session.ClientCore;
 import io.latchkey.client.internal.session.Code;
 import io.latchkey.client.internal.session.Farewell;
@@ -10,7 +11,6 @@ import io.latchkey.client.internal.session.PushedKeys;
 import io.latchkey.client.internal.session.ServerSession;
 import io.latchkey.client.internal.session.SessionListener;
 import io.latchkey.client.internal.session.ZkSession;
-import io.latchkey.client.internal.watch.Failures;
 import io.latchkey.client.internal.watch.TreeWatches;
 import java.util.ArrayList;
 import java.util.HashSet;

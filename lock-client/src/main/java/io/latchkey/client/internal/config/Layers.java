@@ -1,11 +1,11 @@
 package io.latchkey.client.internal.config;
 
 import io.latchkey.client.ConfigCipher;
-import io.latchkey.client.internal.value.Encrypted;
-import io.latchkey.client.internal.value.Placeholders;
-import io.latchkey.client.internal.value.Placeholders.Filled;
-import io.latchkey.client.internal.value.Placeholders.Source;
-import io.latchkey.client.internal.value.UnfitValueException;
+import io.latchkey.client.internal.binding.Encrypted;
+import io.latchkey.client.internal.binding.Placeholders;
+import io.latchkey.client.internal.binding.Placeholders.Filled;
+import io.latchkey.client.internal.binding.Placeholders.Source;
+import io.latchkey.client.internal.binding.UnfitValueException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,9 +1,9 @@
 package io.latchkey.client.internal.config;
 
 import io.latchkey.client.ConnectionState;
-import io.latchkey.client.internal.saved.SavedKey;
-import io.latchkey.client.internal.saved.SavedView;
 import io.latchkey.client.internal.session.ClientCore;
+import io.latchkey.client.internal.snapshot.SavedKey;
+import io.latchkey.client.internal.snapshot.SavedView;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package io.latchkey.client.internal.config;
 
 import io.latchkey.client.ConfigEntry;
 import io.latchkey.client.ConfigFormatException;
-import io.latchkey.client.internal.value.Scalars;
+import io.latchkey.client.internal.binding.Scalars;
 import java.lang.reflect.Type;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;

@@ -1,6 +1,6 @@
 package io.latchkey.client.internal.config;
 
-import io.latchkey.client.internal.value.Scalars;
+import io.latchkey.client.internal.binding.Scalars;
 import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Map;

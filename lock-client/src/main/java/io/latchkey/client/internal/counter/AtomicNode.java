@@ -2,14 +2,14 @@ package io.latchkey.client.internal.counter;
 
 import io.latchkey.client.ConnectionState;
 import io.latchkey.client.LatchkeyException;
+import io.latchkey.client.internal.recipe.Failures;
+import io.latchkey.client.internal.recipe.NamedNode;
 import io.latchkey.client.internal.session.ClientCore;
 import io.latchkey.client.internal.session.Code;
 import io.latchkey.client.internal.session.NodeStat;
 import io.latchkey.client.internal.session.Outcome;
 import io.latchkey.client.internal.session.Transaction;
 import io.latchkey.client.internal.session.ZkRequest;
-import io.latchkey.client.internal.watch.Failures;
-import io.latchkey.client.internal.watch.NamedNode;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

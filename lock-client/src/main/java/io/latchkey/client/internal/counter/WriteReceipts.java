@@ -1,10 +1,10 @@
 package io.latchkey.client.internal.counter;
 
+import io.latchkey.client.internal.recipe.NamedNode;
 import io.latchkey.client.internal.session.ClientCore;
 import io.latchkey.client.internal.session.Code;
 import io.latchkey.client.internal.session.ServerSession;
 import io.latchkey.client.internal.session.ZkRequest;
-import io.latchkey.client.internal.watch.NamedNode;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import org.jspecify.annotations.Nullable;

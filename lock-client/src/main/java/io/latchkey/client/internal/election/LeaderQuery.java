@@ -5,10 +5,10 @@ import io.latchkey.client.LatchkeyException;
 import io.latchkey.client.LeaderInfo;
 import io.latchkey.client.LockInfo;
 import io.latchkey.client.internal.lock.DistributedLock;
+import io.latchkey.client.internal.recipe.Failures;
 import io.latchkey.client.internal.session.ClientCore;
 import io.latchkey.client.internal.session.Code;
 import io.latchkey.client.internal.session.ZkRequest;
-import io.latchkey.client.internal.watch.Failures;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 

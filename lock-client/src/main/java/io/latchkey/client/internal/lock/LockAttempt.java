@@ -2,6 +2,7 @@ package io.latchkey.client.internal.lock;
 
 import io.latchkey.client.AcquireOptions;
 import io.latchkey.client.LockLease;
+import io.latchkey.client.internal.recipe.Wait;
 import io.latchkey.client.internal.session.Code;
 import io.latchkey.client.internal.session.EntryListener;
 import io.latchkey.client.internal.session.LockRequest;
@@ -9,7 +10,6 @@ import io.latchkey.client.internal.session.LockRequest.EntryStatus;
 import io.latchkey.client.internal.session.Outcome;
 import io.latchkey.client.internal.session.ServerSession;
 import io.latchkey.client.internal.session.ZkRequest;
-import io.latchkey.client.internal.watch.Wait;
 import io.latchkey.protocol.EntryName;
 import io.latchkey.protocol.EntryName.EntryKind;
 import io.latchkey.protocol.HeldMark;

@@ -1,10 +1,10 @@
 package io.latchkey.client.internal.lock;
 
+import io.latchkey.client.internal.recipe.Failures;
 import io.latchkey.client.internal.session.Code;
 import io.latchkey.client.internal.session.ServerSession;
 import io.latchkey.client.internal.session.Watcher;
 import io.latchkey.client.internal.session.ZkRequest;
-import io.latchkey.client.internal.watch.Failures;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
 package io.latchkey.client.internal.lock;
 
-import io.latchkey.client.internal.watch.PathCreation;
+import io.latchkey.client.internal.recipe.PathCreation;
 import io.latchkey.protocol.EntryName;
 import io.latchkey.protocol.ZPath;
 import java.util.List;

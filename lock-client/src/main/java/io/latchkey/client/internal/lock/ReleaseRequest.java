@@ -1,10 +1,10 @@
 package io.latchkey.client.internal.lock;
 
+import io.latchkey.client.internal.recipe.Failures;
 import io.latchkey.client.internal.session.Code;
 import io.latchkey.client.internal.session.NodeStat;
 import io.latchkey.client.internal.session.Outcome;
 import io.latchkey.client.internal.session.ZkRequest;
-import io.latchkey.client.internal.watch.Failures;
 import io.latchkey.protocol.EntryName;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;

@@ -1,4 +1,4 @@
-/** What waits for a change of a node, for all kinds of coordination. */
+/** Znode and subtree watches that are shared within a client and survive reconnections. */
 @NullMarked
 package io.latchkey.client.internal.watch;
 

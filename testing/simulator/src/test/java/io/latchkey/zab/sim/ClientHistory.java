@@ -1,10 +1,10 @@
 package io.latchkey.zab.sim;
 
 import io.latchkey.protocol.ErrorCode;
+import io.latchkey.zab.codec.QuorumNode;
+import io.latchkey.zab.codec.TxnFormat;
 import io.latchkey.zab.core.Proposal;
 import io.latchkey.zab.core.Zxid;
-import io.latchkey.zab.format.QuorumNode;
-import io.latchkey.zab.format.TxnFormat;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.Request;
 import io.latchkey.zab.tree.Submission;

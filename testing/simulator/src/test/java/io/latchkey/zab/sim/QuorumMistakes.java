@@ -1,10 +1,10 @@
 package io.latchkey.zab.sim;
 
+import io.latchkey.zab.codec.QuorumNode;
 import io.latchkey.zab.core.Member;
 import io.latchkey.zab.core.Message;
 import io.latchkey.zab.core.QuorumConfig;
 import io.latchkey.zab.core.Role;
-import io.latchkey.zab.format.QuorumNode;
 import io.latchkey.zab.tree.Request;
 import java.util.HashMap;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.latchkey.zab.sim;
 
+import io.latchkey.zab.codec.QuorumNode;
 import io.latchkey.zab.core.DurableState;
 import io.latchkey.zab.core.Proposal;
 import io.latchkey.zab.core.QuorumConfig;
 import io.latchkey.zab.core.Zxid;
-import io.latchkey.zab.format.QuorumNode;
 import io.latchkey.zab.sim.PlantedMistake.WriteKind;
 import io.latchkey.zab.storage.JournalBytes;
 import io.latchkey.zab.tree.DataTree;

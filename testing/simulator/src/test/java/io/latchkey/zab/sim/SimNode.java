@@ -1,5 +1,6 @@
 package io.latchkey.zab.sim;
 
+import io.latchkey.zab.codec.QuorumNode;
 import io.latchkey.zab.core.Image;
 import io.latchkey.zab.core.Message;
 import io.latchkey.zab.core.Outbox.Effects;
@@ -9,7 +10,6 @@ import io.latchkey.zab.core.QuorumConfig;
 import io.latchkey.zab.core.Role;
 import io.latchkey.zab.core.Zab;
 import io.latchkey.zab.core.ZabConfig;
-import io.latchkey.zab.format.QuorumNode;
 import io.latchkey.zab.tree.DataTree;
 import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;

@@ -1,9 +1,9 @@
 package io.latchkey.zab.sim;
 
+import io.latchkey.zab.codec.FormatException;
+import io.latchkey.zab.codec.TreeVersions;
 import io.latchkey.zab.core.DurableState;
 import io.latchkey.zab.core.Proposal;
-import io.latchkey.zab.format.FormatException;
-import io.latchkey.zab.format.TreeVersions;
 import io.latchkey.zab.storage.Corruption;
 import io.latchkey.zab.storage.Journal.JournalRecord;
 import io.latchkey.zab.storage.JournalBytes;

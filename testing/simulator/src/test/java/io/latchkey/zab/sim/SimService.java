@@ -1,13 +1,13 @@
 package io.latchkey.zab.sim;
 
+import io.latchkey.zab.codec.QuorumNode;
+import io.latchkey.zab.codec.SubmissionFormat;
+import io.latchkey.zab.codec.TxnFormat;
 import io.latchkey.zab.core.Phase;
 import io.latchkey.zab.core.Proposal;
 import io.latchkey.zab.core.QuorumConfig;
 import io.latchkey.zab.core.Role;
 import io.latchkey.zab.core.Zxid;
-import io.latchkey.zab.format.QuorumNode;
-import io.latchkey.zab.format.SubmissionFormat;
-import io.latchkey.zab.format.TxnFormat;
 import io.latchkey.zab.runtime.leader.SessionDeadlines;
 import io.latchkey.zab.tree.Caller;
 import io.latchkey.zab.tree.Change;

@@ -1,7 +1,7 @@
 package io.latchkey.zab.sim;
 
+import io.latchkey.zab.codec.TreeFormat;
 import io.latchkey.zab.core.Image;
-import io.latchkey.zab.format.TreeFormat;
 import io.latchkey.zab.tree.DataTree;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

@@ -1,8 +1,8 @@
 package io.latchkey.zab.sim;
 
+import io.latchkey.zab.codec.QuorumNode;
 import io.latchkey.zab.core.Message;
 import io.latchkey.zab.core.Proposal;
-import io.latchkey.zab.format.QuorumNode;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

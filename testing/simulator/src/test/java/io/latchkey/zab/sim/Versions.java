@@ -1,7 +1,7 @@
 package io.latchkey.zab.sim;
 
+import io.latchkey.zab.codec.FormatException;
 import io.latchkey.zab.core.Message;
-import io.latchkey.zab.format.FormatException;
 import io.latchkey.zab.runtime.peers.PeerFrames;
 import java.util.List;
 import java.util.function.Supplier;

@@ -5,7 +5,7 @@ import io.latchkey.zab.runtime.EngineConfig;
 import io.latchkey.zab.runtime.EngineStatus.PastDivergences;
 import io.latchkey.zab.runtime.PeerTransport;
 import io.latchkey.zab.runtime.Ticker;
-import io.latchkey.zab.runtime.turns.Threads;
+import io.latchkey.zab.runtime.dispatch.Threads;
 import io.latchkey.zab.storage.DiskLoop;
 import io.latchkey.zab.storage.Storage;
 import java.util.concurrent.TimeUnit;

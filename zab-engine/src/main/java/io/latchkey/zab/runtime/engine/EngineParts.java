@@ -4,11 +4,11 @@ import io.latchkey.zab.core.Zab;
 import io.latchkey.zab.runtime.EngineConfig;
 import io.latchkey.zab.runtime.EngineStatus.PastDivergences;
 import io.latchkey.zab.runtime.PeerTransport;
+import io.latchkey.zab.runtime.dispatch.Inbox;
 import io.latchkey.zab.runtime.leader.Primary;
 import io.latchkey.zab.runtime.log.LogWriter;
 import io.latchkey.zab.runtime.peers.SnapshotDownloads;
 import io.latchkey.zab.runtime.snapshots.Snapshots;
-import io.latchkey.zab.runtime.turns.Inbox;
 import java.util.function.LongSupplier;
 
 /**

@@ -1,8 +1,8 @@
 package io.latchkey.zab.runtime.engine;
 
 import io.latchkey.zab.runtime.ZabServer.ReplyTo;
-import io.latchkey.zab.runtime.turns.Inbox;
-import io.latchkey.zab.runtime.turns.TurnInput;
+import io.latchkey.zab.runtime.dispatch.Inbox;
+import io.latchkey.zab.runtime.dispatch.TurnInput;
 import io.latchkey.zab.tree.Request;
 import io.latchkey.zab.tree.Submission;
 import java.util.LinkedHashMap;

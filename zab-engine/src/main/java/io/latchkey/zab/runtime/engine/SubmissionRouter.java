@@ -1,17 +1,17 @@
 package io.latchkey.zab.runtime.engine;
 
 import io.latchkey.protocol.ErrorCode;
-import io.latchkey.zab.format.Encoder;
-import io.latchkey.zab.format.TxnFormat;
+import io.latchkey.zab.codec.Encoder;
+import io.latchkey.zab.codec.TxnFormat;
 import io.latchkey.zab.runtime.PeerTransport;
 import io.latchkey.zab.runtime.ZabServer.ReplyTo;
 import io.latchkey.zab.runtime.ZabServer.ServerState;
+import io.latchkey.zab.runtime.dispatch.Inbox;
+import io.latchkey.zab.runtime.dispatch.TurnInput;
 import io.latchkey.zab.runtime.leader.Primary;
 import io.latchkey.zab.runtime.peers.PeerCodec;
 import io.latchkey.zab.runtime.peers.PeerFrame;
 import io.latchkey.zab.runtime.peers.PeerLinks;
-import io.latchkey.zab.runtime.turns.Inbox;
-import io.latchkey.zab.runtime.turns.TurnInput;
 import io.latchkey.zab.tree.Request;
 import io.latchkey.zab.tree.Submission;
 import io.latchkey.zab.tree.Txn.TxnRecord;

@@ -1,12 +1,12 @@
 package io.latchkey.zab.runtime.leader;
 
 import io.latchkey.protocol.ErrorCode;
+import io.latchkey.zab.codec.Encoder;
+import io.latchkey.zab.codec.QuorumFormat;
 import io.latchkey.zab.core.Check;
 import io.latchkey.zab.core.QuorumConfig;
 import io.latchkey.zab.core.Zab;
 import io.latchkey.zab.core.Zxid;
-import io.latchkey.zab.format.Encoder;
-import io.latchkey.zab.format.QuorumFormat;
 import io.latchkey.zab.runtime.EngineConfig;
 import io.latchkey.zab.runtime.EngineStatus.Measurements;
 import io.latchkey.zab.runtime.peers.PeerCodec;

@@ -1,13 +1,13 @@
 package io.latchkey.zab.runtime.leader;
 
 import io.latchkey.protocol.ErrorCode;
+import io.latchkey.zab.codec.FormatException;
+import io.latchkey.zab.codec.QuorumFormat;
+import io.latchkey.zab.codec.QuorumNode;
 import io.latchkey.zab.core.Message.Abdicate;
 import io.latchkey.zab.core.QuorumConfig;
 import io.latchkey.zab.core.Zab;
 import io.latchkey.zab.core.ZabStatus;
-import io.latchkey.zab.format.FormatException;
-import io.latchkey.zab.format.QuorumFormat;
-import io.latchkey.zab.format.QuorumNode;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.Request;
 import io.latchkey.zab.tree.Submission;

@@ -1,9 +1,9 @@
 package io.latchkey.zab.runtime.peers;
 
+import io.latchkey.zab.codec.FormatException;
+import io.latchkey.zab.codec.QuorumNode;
 import io.latchkey.zab.core.Message;
 import io.latchkey.zab.core.Proposal;
-import io.latchkey.zab.format.FormatException;
-import io.latchkey.zab.format.QuorumNode;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,15 +1,15 @@
 package io.latchkey.zab.runtime.peers;
 
+import io.latchkey.zab.codec.FormatException;
+import io.latchkey.zab.codec.Input;
+import io.latchkey.zab.codec.Output;
+import io.latchkey.zab.codec.QuorumFormat;
 import io.latchkey.zab.core.Member;
 import io.latchkey.zab.core.Message;
 import io.latchkey.zab.core.Proposal;
 import io.latchkey.zab.core.QuorumConfig;
 import io.latchkey.zab.core.Role;
 import io.latchkey.zab.core.Vote;
-import io.latchkey.zab.format.FormatException;
-import io.latchkey.zab.format.Input;
-import io.latchkey.zab.format.Output;
-import io.latchkey.zab.format.QuorumFormat;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;

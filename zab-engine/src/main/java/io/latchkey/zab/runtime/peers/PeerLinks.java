@@ -1,11 +1,11 @@
 package io.latchkey.zab.runtime.peers;
 
+import io.latchkey.zab.codec.FormatException;
 import io.latchkey.zab.core.Message;
 import io.latchkey.zab.core.QuorumConfig;
-import io.latchkey.zab.format.FormatException;
 import io.latchkey.zab.runtime.PeerTransport;
-import io.latchkey.zab.runtime.turns.Mailbox;
-import io.latchkey.zab.runtime.turns.TurnBudget;
+import io.latchkey.zab.runtime.dispatch.Mailbox;
+import io.latchkey.zab.runtime.dispatch.TurnBudget;
 import io.latchkey.zab.tree.DataTree;
 import java.util.Arrays;
 import java.util.List;

@@ -1,12 +1,12 @@
 package io.latchkey.zab.runtime.peers;
 
+import io.latchkey.zab.codec.FormatException;
+import io.latchkey.zab.codec.TreeFormat;
+import io.latchkey.zab.codec.TxnFormat;
 import io.latchkey.zab.core.Proposal;
 import io.latchkey.zab.core.Zxid;
-import io.latchkey.zab.format.FormatException;
-import io.latchkey.zab.format.TreeFormat;
-import io.latchkey.zab.format.TxnFormat;
 import io.latchkey.zab.runtime.PeerTransport;
-import io.latchkey.zab.runtime.turns.Threads;
+import io.latchkey.zab.runtime.dispatch.Threads;
 import io.latchkey.zab.storage.SnapshotStore;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.Inconsistency;

@@ -1,6 +1,6 @@
 package io.latchkey.zab.runtime.peers;
 
-import io.latchkey.zab.format.FormatException;
+import io.latchkey.zab.codec.FormatException;
 import io.latchkey.zab.runtime.PeerTransport;
 import io.latchkey.zab.storage.SnapshotStore;
 import java.util.ArrayList;

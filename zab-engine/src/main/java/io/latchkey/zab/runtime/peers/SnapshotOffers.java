@@ -2,8 +2,8 @@ package io.latchkey.zab.runtime.peers;
 
 import io.latchkey.zab.core.History;
 import io.latchkey.zab.runtime.PeerTransport;
+import io.latchkey.zab.runtime.dispatch.Inbox;
 import io.latchkey.zab.runtime.snapshots.RateLimit;
-import io.latchkey.zab.runtime.turns.Inbox;
 import io.latchkey.zab.tree.DataTree;
 import java.util.List;
 import java.util.function.LongSupplier;

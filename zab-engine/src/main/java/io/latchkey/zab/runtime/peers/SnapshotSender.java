@@ -1,11 +1,11 @@
 package io.latchkey.zab.runtime.peers;
 
+import io.latchkey.zab.codec.TreeFormat;
 import io.latchkey.zab.core.Proposal;
-import io.latchkey.zab.format.TreeFormat;
 import io.latchkey.zab.runtime.PeerTransport;
+import io.latchkey.zab.runtime.dispatch.Inbox;
+import io.latchkey.zab.runtime.dispatch.Threads;
 import io.latchkey.zab.runtime.snapshots.RateLimit;
-import io.latchkey.zab.runtime.turns.Inbox;
-import io.latchkey.zab.runtime.turns.Threads;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.ArrayList;

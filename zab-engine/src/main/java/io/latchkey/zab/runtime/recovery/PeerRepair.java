@@ -1,8 +1,8 @@
 package io.latchkey.zab.runtime.recovery;
 
+import io.latchkey.zab.codec.FormatException;
 import io.latchkey.zab.core.Proposal;
 import io.latchkey.zab.core.Zxid;
-import io.latchkey.zab.format.FormatException;
 import io.latchkey.zab.runtime.PeerTransport;
 import io.latchkey.zab.runtime.peers.PeerCodec;
 import io.latchkey.zab.runtime.peers.PeerFrame;

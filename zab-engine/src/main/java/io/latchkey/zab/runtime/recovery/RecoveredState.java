@@ -1,13 +1,13 @@
 package io.latchkey.zab.runtime.recovery;
 
+import io.latchkey.zab.codec.ChunkReader;
+import io.latchkey.zab.codec.FormatException;
+import io.latchkey.zab.codec.TreeAssembly;
+import io.latchkey.zab.codec.TxnFormat;
 import io.latchkey.zab.core.DurableState;
 import io.latchkey.zab.core.Proposal;
 import io.latchkey.zab.core.Zxid;
-import io.latchkey.zab.format.ChunkReader;
-import io.latchkey.zab.format.FormatException;
-import io.latchkey.zab.format.TreeAssembly;
-import io.latchkey.zab.format.TxnFormat;
-import io.latchkey.zab.runtime.turns.Threads;
+import io.latchkey.zab.runtime.dispatch.Threads;
 import io.latchkey.zab.storage.Corruption;
 import io.latchkey.zab.storage.MissingProposals;
 import io.latchkey.zab.storage.Storage;
@@ -93,7 +93,7 @@ public record RecoveredState(DurableState disk, DataTree tree) {
         }
 
         /**
-         * As {@link io.latchkey.zab.format.TreeFormat#read}.
+         * As {@link io.latchkey.zab.codec.TreeFormat#read}.
          *
          * @throws FormatException if the bytes are not a tree
          * @throws IOException if {@code in} fails or ends early

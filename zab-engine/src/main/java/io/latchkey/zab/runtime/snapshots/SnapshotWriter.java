@@ -1,8 +1,8 @@
 package io.latchkey.zab.runtime.snapshots;
 
-import io.latchkey.zab.format.TreeFormat;
-import io.latchkey.zab.runtime.turns.Inbox;
-import io.latchkey.zab.runtime.turns.Threads;
+import io.latchkey.zab.codec.TreeFormat;
+import io.latchkey.zab.runtime.dispatch.Inbox;
+import io.latchkey.zab.runtime.dispatch.Threads;
 import io.latchkey.zab.storage.SnapshotStore;
 import io.latchkey.zab.tree.DataTree;
 import java.io.FilterOutputStream;

@@ -3,9 +3,9 @@ package io.latchkey.zab.runtime.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.latchkey.zab.codec.TxnFormat;
 import io.latchkey.zab.core.Proposal;
 import io.latchkey.zab.core.Zxid;
-import io.latchkey.zab.format.TxnFormat;
 import io.latchkey.zab.runtime.Divergence;
 import io.latchkey.zab.runtime.EngineConfig;
 import io.latchkey.zab.runtime.PeerTransport;

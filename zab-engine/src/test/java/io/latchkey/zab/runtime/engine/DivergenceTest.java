@@ -3,9 +3,9 @@ package io.latchkey.zab.runtime.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.latchkey.zab.codec.TreeFormat;
 import io.latchkey.zab.core.DurableState;
 import io.latchkey.zab.core.Zxid;
-import io.latchkey.zab.format.TreeFormat;
 import io.latchkey.zab.runtime.Divergence;
 import io.latchkey.zab.runtime.ZabServer.Committed;
 import io.latchkey.zab.storage.MemoryStorage;

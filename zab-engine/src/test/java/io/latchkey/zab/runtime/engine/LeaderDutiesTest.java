@@ -3,8 +3,8 @@ package io.latchkey.zab.runtime.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.protocol.ErrorCode;
+import io.latchkey.zab.codec.TreeFormat;
 import io.latchkey.zab.core.Zxid;
-import io.latchkey.zab.format.TreeFormat;
 import io.latchkey.zab.runtime.EngineConfig;
 import io.latchkey.zab.runtime.PeerTransport;
 import io.latchkey.zab.runtime.ZabServer.Committed;

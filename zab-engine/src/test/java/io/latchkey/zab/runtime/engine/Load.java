@@ -3,7 +3,7 @@ package io.latchkey.zab.runtime.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.zab.runtime.ZabServer.Committed;
-import io.latchkey.zab.runtime.turns.Threads;
+import io.latchkey.zab.runtime.dispatch.Threads;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.Request;
 import io.latchkey.zab.tree.Result;

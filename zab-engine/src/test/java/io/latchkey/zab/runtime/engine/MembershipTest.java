@@ -3,10 +3,10 @@ package io.latchkey.zab.runtime.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.protocol.ErrorCode;
+import io.latchkey.zab.codec.QuorumFormat;
+import io.latchkey.zab.codec.QuorumNode;
 import io.latchkey.zab.core.Member;
 import io.latchkey.zab.core.QuorumConfig;
-import io.latchkey.zab.format.QuorumFormat;
-import io.latchkey.zab.format.QuorumNode;
 import io.latchkey.zab.runtime.ZabServer.Batch;
 import io.latchkey.zab.runtime.ZabServer.Committed;
 import io.latchkey.zab.storage.DiskSpace;

@@ -2,8 +2,8 @@ package io.latchkey.zab.runtime.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.latchkey.zab.codec.Encoder;
 import io.latchkey.zab.core.Proposal;
-import io.latchkey.zab.format.Encoder;
 import io.latchkey.zab.runtime.ZabServer.Committed;
 import io.latchkey.zab.runtime.peers.PeerCodec;
 import io.latchkey.zab.runtime.peers.PeerFrame;

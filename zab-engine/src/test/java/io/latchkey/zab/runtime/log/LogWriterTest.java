@@ -3,8 +3,8 @@ package io.latchkey.zab.runtime.log;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.zab.runtime.PeerTransport;
+import io.latchkey.zab.runtime.dispatch.Inbox;
 import io.latchkey.zab.runtime.engine.FaultyStorage;
-import io.latchkey.zab.runtime.turns.Inbox;
 import io.latchkey.zab.storage.DiskLoop;
 import java.io.IOException;
 import java.util.List;

@@ -3,14 +3,14 @@ package io.latchkey.zab.runtime.peers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.latchkey.zab.codec.FormatException;
+import io.latchkey.zab.codec.Output;
 import io.latchkey.zab.core.Member;
 import io.latchkey.zab.core.Message;
 import io.latchkey.zab.core.Proposal;
 import io.latchkey.zab.core.QuorumConfig;
 import io.latchkey.zab.core.Role;
 import io.latchkey.zab.core.Vote;
-import io.latchkey.zab.format.FormatException;
-import io.latchkey.zab.format.Output;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.latchkey.zab.runtime.peers;
 
+import io.latchkey.zab.codec.FormatException;
 import io.latchkey.zab.core.Message;
 import io.latchkey.zab.core.Proposal;
-import io.latchkey.zab.format.FormatException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;

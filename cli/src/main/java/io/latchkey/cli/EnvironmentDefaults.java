@@ -1,0 +1,134 @@
+package io.latchkey.cli;
+
+import io.latchkey.cli.support.OtherPort;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.IDefaultValueProvider;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.OptionSpec;
+
+/** Defaults of the commands' options from the environment, as their help says. */
+final class EnvironmentDefaults implements IDefaultValueProvider {
+    private static final String AUTHOR = "--author";
+
+    /** Each stands for the other where only one is set: most people have one server. */
+    private static final String API = "LATCHKEY_API";
+
+    private static final String SERVER = "LATCHKEY_SERVER";
+
+    private static final String TOKEN = "--token-file";
+    private static final String USER = "--user";
+    private static final String LOGINS = "--login-file";
+    private static final String CERTIFICATE = "--cert";
+    private static final String KEY = "--key";
+    private static final String CERTIFICATE_PASSWORD = "--cert-password-file";
+
+    /** The environment does not give an option if one of these was typed. */
+    private static final Map<String, List<String>> RULED_OUT = Map.of(
+            TOKEN, List.of(USER, CERTIFICATE),
+            USER, List.of(TOKEN, CERTIFICATE),
+            KEY, List.of(CERTIFICATE),
+            CERTIFICATE_PASSWORD, List.of(CERTIFICATE));
+
+    private static final Map<String, List<String>> VARIABLES = Map.ofEntries(
+            Map.entry("--api", List.of(API, SERVER)),
+            Map.entry("--server", List.of(SERVER, API)),
+            Map.entry("--tls", List.of("LATCHKEY_TLS")),
+            Map.entry("--ca", List.of("LATCHKEY_CA")),
+            Map.entry(CERTIFICATE, List.of("LATCHKEY_CERT")),
+            Map.entry(KEY, List.of("LATCHKEY_KEY")),
+            Map.entry(CERTIFICATE_PASSWORD, List.of("LATCHKEY_CERT_PASSWORD_FILE")),
+            Map.entry(TOKEN, List.of("LATCHKEY_TOKEN_FILE")),
+            Map.entry(USER, List.of("LATCHKEY_USER")),
+            Map.entry("--password-file", List.of("LATCHKEY_PASSWORD_FILE")),
+            Map.entry("--own-password-file", List.of("LATCHKEY_PASSWORD_FILE")),
+            Map.entry(LOGINS, List.of("LATCHKEY_LOGIN_FILE")),
+            Map.entry("--output", List.of("LATCHKEY_OUTPUT")),
+            Map.entry("--admin-key-file", List.of("LATCHKEY_ADMIN_KEY_FILE")),
+            Map.entry(AUTHOR, List.of("LATCHKEY_AUTHOR", "USER", "LOGNAME", "USERNAME")));
+
+    /** Where the configuration of users may be, and the path below it. */
+    private static final List<Map.Entry<String, String>> HOMES = List.of(
+            Map.entry("XDG_CONFIG_HOME", "latchkey"),
+            Map.entry("APPDATA", "latchkey"),
+            Map.entry("HOME", ".config/latchkey"));
+
+    private final Map<String, String> environment;
+    private final String userName;
+    private final Set<String> typed;
+
+    /**
+     * Defaults for one command line.
+     *
+     * @param userName the author of changes if no other is given; empty for none
+     * @param words    the words of the command line; if they say how to sign in, the environment adds nothing to that
+     */
+    EnvironmentDefaults(Map<String, String> environment, String userName, String... words) {
+        this.environment = Map.copyOf(environment);
+        this.userName = userName;
+        this.typed = Arrays.stream(words)
+                .takeWhile(word -> !word.equals("--"))
+                .map(word -> word.split("=", 2)[0])
+                .collect(Collectors.toSet());
+    }
+
+    @Override
+    public @Nullable String defaultValue(ArgSpec argument) {
+        if (!(argument instanceof OptionSpec option)) {
+            return null;
+        }
+        String name = option.longestName();
+        if (RULED_OUT.getOrDefault(name, List.of()).stream().anyMatch(typed::contains)) {
+            return null;
+        }
+        String variable = variableOf(name);
+        return variable == null ? otherwise(name) : valueOf(variable, name);
+    }
+
+    /** The one that gives an option its default; null if none does. */
+    private @Nullable String variableOf(String option) {
+        return VARIABLES.getOrDefault(option, List.of()).stream()
+                .filter(name -> !variable(name).isBlank())
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** The variable that gives an option its value; null if it was typed, or has its default. */
+    @Nullable
+    String sourceOf(OptionSpec option) {
+        boolean given = typed.stream()
+                .anyMatch(word -> Arrays.stream(option.names())
+                        .anyMatch(name -> word.equals(name) || (name.length() == 2 && word.startsWith(name))));
+        return given ? null : variableOf(option.longestName());
+    }
+
+    private String valueOf(String variable, String option) {
+        String value = variable(variable);
+        if (variable.equals(SERVER) && option.equals("--api") && !value.contains("://")) {
+            return OtherPort.OF_CLIENTS
+                    + value.strip().replaceFirst("/.*", "").replace(",", "," + OtherPort.OF_CLIENTS);
+        }
+        return variable.equals(API) && option.equals("--server") && !value.contains("://") ? "http://" + value : value;
+    }
+
+    private String variable(String name) {
+        return environment.getOrDefault(name, "");
+    }
+
+    private @Nullable String otherwise(String option) {
+        return switch (option) {
+            case AUTHOR -> userName;
+            case LOGINS ->
+                HOMES.stream()
+                        .filter(home -> !variable(home.getKey()).isBlank())
+                        .map(home -> variable(home.getKey()) + "/" + home.getValue() + "/logins.json")
+                        .findFirst()
+                        .orElse(null);
+            default -> null;
+        };
+    }
+}

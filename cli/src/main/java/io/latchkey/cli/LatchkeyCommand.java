@@ -1,0 +1,465 @@
+package io.latchkey.cli;
+
+import io.latchkey.cli.access.AccessCommand;
+import io.latchkey.cli.access.AuditCommand;
+import io.latchkey.cli.access.LoginCommand;
+import io.latchkey.cli.access.RolesCommand;
+import io.latchkey.cli.access.TokensCommand;
+import io.latchkey.cli.access.UsersCommand;
+import io.latchkey.cli.cluster.BackupCommand;
+import io.latchkey.cli.cluster.LeaderCommand;
+import io.latchkey.cli.cluster.MembersCommand;
+import io.latchkey.cli.cluster.MemoryCommand;
+import io.latchkey.cli.cluster.StatusCommand;
+import io.latchkey.cli.config.DeliveryCommand;
+import io.latchkey.cli.config.DraftsCommand;
+import io.latchkey.cli.config.EncryptCommand;
+import io.latchkey.cli.config.FormatsCommand;
+import io.latchkey.cli.config.GetCommand;
+import io.latchkey.cli.config.GrayCommand;
+import io.latchkey.cli.config.HistoryCommand;
+import io.latchkey.cli.config.LsCommand;
+import io.latchkey.cli.config.NamespaceCommand;
+import io.latchkey.cli.config.PutCommand;
+import io.latchkey.cli.config.ReleasesCommand;
+import io.latchkey.cli.config.RmCommand;
+import io.latchkey.cli.config.RollbackCommand;
+import io.latchkey.cli.config.SearchCommand;
+import io.latchkey.cli.config.WatchCommand;
+import io.latchkey.cli.data.ExportZooKeeperCommand;
+import io.latchkey.cli.data.ImportZooKeeperCommand;
+import io.latchkey.cli.data.InspectCommand;
+import io.latchkey.cli.data.RestoreCommand;
+import io.latchkey.cli.files.ApplyCommand;
+import io.latchkey.cli.files.CopyCommand;
+import io.latchkey.cli.files.DiffCommand;
+import io.latchkey.cli.files.ExportCommand;
+import io.latchkey.cli.files.ImportCommand;
+import io.latchkey.cli.files.SyncCommand;
+import io.latchkey.cli.locks.ElectCommand;
+import io.latchkey.cli.locks.LockCommand;
+import io.latchkey.cli.locks.LocksCommand;
+import io.latchkey.cli.server.ConfigCommand;
+import io.latchkey.cli.server.DevCommand;
+import io.latchkey.cli.server.ServerCommand;
+import io.latchkey.cli.server.SettingOptions;
+import io.latchkey.cli.support.CliFailure;
+import io.latchkey.cli.support.ClientCommand;
+import io.latchkey.cli.support.ExitCode;
+import io.latchkey.cli.support.Table;
+import io.latchkey.server.ProcessContext;
+import io.latchkey.server.settings.Suggestion;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintWriter;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.AutoComplete;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.IParameterExceptionHandler;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.UnmatchedArgumentException;
+
+/** The root of the command line: every command of the program is registered here. */
+@Command(
+        name = "latchkey",
+        mixinStandardHelpOptions = true,
+        versionProvider = LatchkeyCommand.Version.class,
+        synopsisSubcommandLabel = "COMMAND",
+        description = "Distributed lock service and configuration center, compatible with ZooKeeper clients.",
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  latchkey dev --nodes 3                       start three local servers",
+            "  latchkey server --config latchkey.yaml       run one server in the foreground",
+            "  latchkey put app/greeting hello              publish a configuration value",
+            "  latchkey lock nightly-job -- ./backup.sh     run a command under a lock",
+            "",
+            "Run 'latchkey COMMAND --help' for details. " + ExitCode.HELP
+        })
+public final class LatchkeyCommand implements ClientCommand.Program {
+    private static final String COMPLETION = "completion";
+
+    private final ProcessContext context;
+
+    private LatchkeyCommand(ProcessContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public ProcessContext context() {
+        return context;
+    }
+
+    /**
+     * The command line; a call without a command prints the help and counts as wrong usage.
+     *
+     * @param args if they begin with a command, only that command is registered: to read the options of all commands
+     *             takes longer than most commands run
+     */
+    public static CommandLine commandLine(ProcessContext context, String... args) {
+        CommandLine root = new CommandLine(new LatchkeyCommand(context));
+        Map<String, Supplier<Object>> commands = new LinkedHashMap<>();
+        Map<String, Set<String>> headings = new LinkedHashMap<>();
+        groups().forEach((heading, group) -> {
+            commands.putAll(group);
+            headings.put(heading, group.keySet());
+        });
+        Supplier<Object> only = args.length == 0 || args[0].equals(COMPLETION) ? null : commands.get(args[0]);
+        if (only != null) {
+            root.addSubcommand(only.get());
+        } else {
+            commands.values().forEach(command -> root.addSubcommand(command.get()));
+        }
+        root.getSubcommands().values().forEach(LatchkeyCommand::addExitCodes);
+        HelpLayout.install(root, headings);
+        root.setExpandAtFiles(false); // a word that begins with @ stays as it was typed
+        root.setCaseInsensitiveEnumValuesAllowed(true);
+        EnvironmentDefaults defaults = new EnvironmentDefaults(context.environment(), context.userName(), args);
+        root.setParameterExceptionHandler(new WrongUsage(defaults));
+        root.setDefaultValueProvider(defaults);
+        root.setExecutionStrategy(
+                result -> result.hasSubcommand() || result.isUsageHelpRequested() || result.isVersionHelpRequested()
+                        ? new CommandLine.RunLast().execute(result)
+                        : help(root));
+        return root;
+    }
+
+    /** Below the examples of a command, unless they end with exit codes of its own. */
+    private static void addExitCodes(CommandLine command) {
+        CommandLine.Model.UsageMessageSpec usage = command.getCommandSpec().usageMessage();
+        List<String> footer = new ArrayList<>(List.of(usage.footer()));
+        if (!footer.get(footer.size() - 1).startsWith("Exit codes:")) {
+            footer.addAll(List.of("", ExitCode.HELP));
+            usage.footer(footer.toArray(String[]::new));
+        }
+        command.getSubcommands().values().forEach(LatchkeyCommand::addExitCodes);
+    }
+
+    /** Runs the command of a command line. */
+    public static int execute(CommandLine root, String... args) {
+        String[] sound;
+        try {
+            sound = DashedValue.marked(root, args);
+        } catch (CliFailure e) {
+            root.getErr().println("latchkey " + args[0] + ": " + Table.printable(String.valueOf(e.getMessage())));
+            root.getErr().flush();
+            return e.exitCode();
+        }
+        return root.execute(sound);
+    }
+
+    /** All commands by help heading, in display order. */
+    private static Map<String, Map<String, Supplier<Object>>> groups() {
+        Map<String, Map<String, Supplier<Object>>> groups = new LinkedHashMap<>();
+        Map<String, Supplier<Object>> configuration = group(groups, "Configuration commands");
+        configuration.put("get", GetCommand::new);
+        configuration.put("put", PutCommand::new);
+        configuration.put("rm", RmCommand::new);
+        configuration.put("ls", LsCommand::new);
+        configuration.put("search", SearchCommand::new);
+        configuration.put("watch", WatchCommand::new);
+        configuration.put("delivery", DeliveryCommand::new);
+        configuration.put("history", HistoryCommand::new);
+        configuration.put("releases", ReleasesCommand::new);
+        configuration.put("release", ReleasesCommand.OneRelease::new);
+        configuration.put("rollback", RollbackCommand::new);
+        configuration.put("drafts", DraftsCommand::new);
+        configuration.put("gray", GrayCommand::new);
+        configuration.put("namespace", NamespaceCommand::new);
+        configuration.put("encrypt", EncryptCommand::new);
+        configuration.put("formats", FormatsCommand::new);
+        Map<String, Supplier<Object>> lock = group(groups, "Lock commands");
+        lock.put("lock", LockCommand::new);
+        lock.put("locks", LocksCommand::new);
+        lock.put("elect", ElectCommand::new);
+        Map<String, Supplier<Object>> cluster = group(groups, "Cluster commands");
+        cluster.put("dev", DevCommand::new);
+        cluster.put("server", () -> SettingOptions.addTo(new CommandLine(new ServerCommand())));
+        cluster.put("config", () -> SettingOptions.addTo(new CommandLine(new ConfigCommand())));
+        cluster.put("status", StatusCommand::new);
+        cluster.put("memory", MemoryCommand::new);
+        cluster.put("members", MembersCommand::new);
+        cluster.put("leader", LeaderCommand::new);
+        Map<String, Supplier<Object>> security = group(groups, "Security commands");
+        security.put("login", LoginCommand::new);
+        security.put("logout", LoginCommand.LogoutCommand::new);
+        security.put("users", UsersCommand::new);
+        security.put("roles", RolesCommand::new);
+        security.put("tokens", TokensCommand::new);
+        security.put("access", AccessCommand::new);
+        security.put("audit", AuditCommand::new);
+        Map<String, Supplier<Object>> data = group(groups, "Data commands");
+        data.put("import", () -> new CommandLine(new ImportCommand()).addSubcommand(new ImportZooKeeperCommand()));
+        data.put("export", () -> new CommandLine(new ExportCommand()).addSubcommand(new ExportZooKeeperCommand()));
+        data.put("apply", ApplyCommand::new);
+        data.put("diff", DiffCommand::new);
+        data.put("copy", CopyCommand::new);
+        data.put("sync", SyncCommand::new);
+        data.put("backup", BackupCommand::new);
+        data.put("restore", RestoreCommand::new);
+        data.put("inspect", InspectCommand::new);
+        Map<String, Supplier<Object>> other = group(groups, "Other commands");
+        other.put(COMPLETION, CompletionCommand::new);
+        return groups;
+    }
+
+    private static Map<String, Supplier<Object>> group(
+            Map<String, Map<String, Supplier<Object>>> groups, String heading) {
+        return groups.computeIfAbsent(heading, absent -> new LinkedHashMap<>());
+    }
+
+    private static int help(CommandLine root) {
+        root.usage(root.getErr());
+        return ExitCode.USAGE;
+    }
+
+    /** The version in the jar's manifest. A build without a jar has no version. */
+    static final class Version implements CommandLine.IVersionProvider {
+        @Override
+        public String[] getVersion() {
+            String version = LatchkeyCommand.class.getPackage().getImplementationVersion();
+            return new String[] {
+                "Latchkey " + (version == null ? "(development build)" : version), "Java " + Runtime.version()
+            };
+        }
+    }
+
+    /**
+     * A value for {@code latchkey put} that begins with a dash, like {@code -Xmx512m}. The parser would take it for an
+     * option. A value like {@code -mx512m} would even be read as several short options, and the key would get a value
+     * that nobody has typed.
+     */
+    private static final class DashedValue {
+        private static final String PUT = "put";
+        private static final String END_OF_OPTIONS = "--";
+
+        private final Map<String, OptionSpec> options;
+        private final List<Integer> plain = new ArrayList<>();
+        private final List<Integer> dashed = new ArrayList<>();
+        private boolean settled;
+
+        private DashedValue(Map<String, OptionSpec> options) {
+            this.options = options;
+        }
+
+        /**
+         * The same arguments; if a word can only be the value, it is put behind {@code --}.
+         *
+         * @throws CliFailure if the word can be the value or an option
+         */
+        static String[] marked(CommandLine root, String... args) {
+            CommandLine put = root.getSubcommands().get(PUT);
+            if (put == null || args.length == 0 || !args[0].equals(PUT)) {
+                return args;
+            }
+            DashedValue line = new DashedValue(put.getCommandSpec().optionsMap());
+            line.read(args);
+            return line.settled || line.plain.size() != 1 || line.dashed.size() != 1 ? args : line.mark(args);
+        }
+
+        private void read(String... args) {
+            for (int i = 1; i < args.length && !settled; i++) {
+                String word = args[i];
+                OptionSpec option = options.get(word);
+                if (option != null) {
+                    i += option.arity().min();
+                    settled = option.usageHelp() || word.equals("--file");
+                } else if (word.startsWith(END_OF_OPTIONS)) {
+                    settled = word.equals(END_OF_OPTIONS) || word.startsWith("--file=");
+                } else if (word.startsWith("-") && word.length() > 1) {
+                    dashed.add(i);
+                } else {
+                    plain.add(i);
+                }
+            }
+        }
+
+        private String[] mark(String... args) {
+            int at = dashed.get(0);
+            String value = args[at];
+            String key = args[plain.get(0)];
+            String option = value.substring(0, 2);
+            if (at < plain.get(0)) {
+                return args;
+            }
+            OptionSpec known = options.get(option);
+            if (known != null) {
+                String otherwise = known.arity().max() == 0
+                        ? ""
+                        : "; to use the option, write: " + option + " " + value.substring(2);
+                throw new CliFailure(
+                        ExitCode.USAGE,
+                        "'" + value + "' is ambiguous: it can be the value or the option " + option
+                                + "; nothing was changed. To publish it, write: latchkey put " + key + " -- " + value
+                                + otherwise);
+            }
+            List<String> marked = new ArrayList<>(List.of(args));
+            marked.remove(at);
+            marked.add(END_OF_OPTIONS);
+            marked.add(value);
+            return marked.toArray(String[]::new);
+        }
+    }
+
+    @Command(
+            name = "completion",
+            description = "Print a shell completion script for commands, options, namespaces and keys.",
+            footer = {
+                "  eval \"$(latchkey completion bash)\"  add this line to ~/.bashrc",
+                "  eval \"$(latchkey completion zsh)\"   add this line to ~/.zshrc"
+            })
+    private static final class CompletionCommand extends ClientCommand {
+        /** The shells that are known. */
+        enum Shell {
+            bash,
+            zsh
+        }
+
+        @Parameters(paramLabel = "SHELL", description = "${COMPLETION-CANDIDATES}")
+        private Shell shell = Shell.bash;
+
+        @Override
+        protected int run() {
+            CommandLine root = spec().root().commandLine();
+            // the script works in both shells: in zsh it loads the support for bash completions
+            String script = AutoComplete.bash(root.getCommandName(), root) + names();
+            out().print(shell == Shell.zsh ? "autoload -Uz compinit && compinit\n" + script : script);
+            return ExitCode.OK;
+        }
+
+        private static String names() {
+            try (InputStream script = CompletionCommand.class.getResourceAsStream("complete-names.sh")) {
+                return new String(Objects.requireNonNull(script).readAllBytes(), StandardCharsets.UTF_8);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+    }
+
+    /**
+     * Answers a wrong command line. It first prints how to write the command, and then the error, since people read the
+     * last line.
+     *
+     * @param defaults know which values were not typed, but come from a variable
+     */
+    private record WrongUsage(EnvironmentDefaults defaults) implements IParameterExceptionHandler {
+        /** How the parser begins to tell of a value that has not the right form. */
+        private static final Pattern VALUE = Pattern.compile(
+                "Invalid value for (?:option '(\\S+)'(?: \\(.+?\\))?|positional parameter at index \\S+ \\((.+?)\\)): (.*)");
+
+        private static final Pattern CHOICE = Pattern.compile("expected one of \\[(.*)] \\(case-\\w+\\) but was (.*)");
+        private static final Pattern TOO_FEW =
+                Pattern.compile("option '(\\S+)' at index \\d+ \\((.*)\\) requires at least (\\d+) values.*");
+
+        /** What people type that is right in another command, or in another form, by how the error begins. */
+        private static final Map<String, String> OTHER_FORMS = Map.of(
+                "latchkey get: unknown option --version",
+                "to read an old version, use: latchkey history KEY --version N",
+                "latchkey roles set: unknown option --rule",
+                "rules follow the role name: latchkey roles set NAME \"read orders/\"",
+                "latchkey leader transfer: unexpected argument",
+                "specify the new leader with --to ID",
+                "latchkey inspect show: Missing required parameter: 'DIR'",
+                "the zxid comes first, for example: latchkey inspect show 3:1042 DIR");
+
+        @Override
+        public int handleParseException(ParameterException e, String[] args) {
+            CommandLine command = e.getCommandLine();
+            String name = command.getCommandSpec().qualifiedName();
+            PrintWriter err = command.getErr();
+            err.print(command.getHelp().fullSynopsis());
+            err.println("Run '" + name + " --help' for details and examples.");
+            err.println(Table.printable(withOtherForm(name + ": " + problem(e))));
+            err.flush();
+            return ExitCode.USAGE;
+        }
+
+        private String problem(ParameterException e) {
+            return e instanceof UnmatchedArgumentException unmatched
+                    ? unmatched(e.getCommandLine(), unmatched)
+                    : inPlainWords(String.valueOf(e.getMessage()), e.getArgSpec());
+        }
+
+        private static String unmatched(CommandLine command, UnmatchedArgumentException e) {
+            // without what is behind =, which may be a secret
+            String word = e.getUnmatched().get(0).replaceFirst("^(--[^=]+)=.*", "$1");
+            CommandSpec spec = command.getCommandSpec();
+            if (e.isUnknownOption()) {
+                // of options of one letter, each is near to each
+                Set<String> options = spec.optionsMap().keySet().stream()
+                        .filter(option -> option.length() > 2 && word.length() > 2)
+                        .collect(Collectors.toSet());
+                return "unknown option " + word
+                        + (has(spec, "COMMAND")
+                                ? "; to pass it to COMMAND, write -- before COMMAND"
+                                : near(options, word));
+            }
+            Set<String> commands = command.getSubcommands().keySet();
+            return commands.isEmpty()
+                    ? "unexpected argument '" + word + "'"
+                            + (has(spec, "VALUE") ? "; quote a value that contains spaces" : "")
+                    : "unknown command '" + word + "'" + Suggestion.among(commands, word);
+        }
+
+        /** Who leaves out the first part of a long name is told all that go on like that. */
+        private static String near(Set<String> options, String word) {
+            String end = word.replaceFirst("^-+", "-");
+            List<String> longer = options.stream()
+                    .filter(option -> end.length() > 2 && option.endsWith(end))
+                    .sorted()
+                    .toList();
+            return longer.isEmpty()
+                    ? Suggestion.among(options, word)
+                    : "; did you mean " + String.join(", ", longer) + "?";
+        }
+
+        private static boolean has(CommandSpec spec, String parameter) {
+            return spec.positionalParameters().stream()
+                    .anyMatch(p -> p.paramLabel().equals(parameter));
+        }
+
+        private String inPlainWords(String message, @Nullable ArgSpec argument) {
+            Matcher few = TOO_FEW.matcher(message);
+            if (few.matches()) {
+                return few.group(1) + " requires " + few.group(3) + " values: " + few.group(1)
+                        + (" " + few.group(2)).repeat(Integer.parseInt(few.group(3)));
+            }
+            Matcher value = VALUE.matcher(message);
+            if (!value.matches()) {
+                return message;
+            }
+            String variable = argument instanceof OptionSpec option ? defaults.sourceOf(option) : null;
+            String typed = value.group(1) != null ? value.group(1) : value.group(2);
+            String problem = CHOICE.matcher(value.group(3))
+                    .replaceFirst("must be one of $1, but is $2")
+                    .replaceFirst("is not an? (int|long)$", "is not an integer")
+                    .replace("is not a boolean", "must be true or false");
+            return (variable == null ? typed : "environment variable " + variable) + ": " + problem;
+        }
+
+        /** The problem of a command, with what to write instead if that is known. */
+        private static String withOtherForm(String problem) {
+            return OTHER_FORMS.entrySet().stream()
+                    .filter(known -> problem.startsWith(known.getKey()))
+                    .map(known -> problem + "; " + known.getValue())
+                    .findFirst()
+                    .orElse(problem);
+        }
+    }
+}

@@ -1,0 +1,165 @@
+package io.latchkey.cli;
+
+import io.latchkey.cli.server.ServerRun;
+import io.latchkey.server.ProcessContext;
+import java.io.BufferedOutputStream;
+import java.io.File;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.FilterOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.OutputStreamWriter;
+import java.io.PrintStream;
+import java.io.PrintWriter;
+import java.lang.management.ManagementFactory;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Where the program starts, and the one place that knows the platform's environment and ends the process. */
+public final class Main {
+    private Main() {}
+
+    /** @param args a command and its options; {@code --help} lists them */
+    public static void main(String[] args) {
+        leavePipesPlain();
+        ProcessContext context = new ProcessContext(
+                Map.copyOf(System.getenv()),
+                userName(),
+                Path.of("").toAbsolutePath(),
+                System.in,
+                relaunch(),
+                action -> Runtime.getRuntime().addShutdownHook(new Thread(action, "latchkey-shutdown")));
+        System.exit(run(context, args));
+    }
+
+    /** Where TERM is set on Windows, as by Git's shell, picocli takes pipes for terminals. */
+    @SuppressWarnings("SystemConsoleNull") // what picocli itself looks at
+    private static void leavePipesPlain() {
+        if (System.console() == null && System.getenv("CLICOLOR_FORCE") == null) {
+            System.setProperty("picocli.ansi", "false");
+        }
+    }
+
+    /** The user who runs the program. Java says "?" if it does not know the name. */
+    private static String userName() {
+        String name = System.getProperty("user.name", "");
+        return name.equals("?") ? "" : name;
+    }
+
+    private static int run(ProcessContext context, String[] args) {
+        PrintWriter err = utf8(System.err);
+        Integer plain = ServerRun.plainly(context, err, args);
+        if (plain != null) {
+            return plain;
+        }
+        StandardOutput output = new StandardOutput();
+        PrintWriter out = output.writer();
+        int code = LatchkeyCommand.execute(
+                LatchkeyCommand.commandLine(context, args).setOut(out).setErr(err), args);
+        out.flush();
+        return output.exitCode(code, err);
+    }
+
+    /**
+     * Writes UTF-8, whatever the locale: a script under LANG=C must get the value that was published, not question
+     * marks.
+     */
+    private static PrintWriter utf8(PrintStream stream) {
+        return new PrintWriter(new OutputStreamWriter(stream, StandardCharsets.UTF_8), true);
+    }
+
+    /**
+     * The command that starts this program again: the same Java with the same options. A jar is started as a jar, since
+     * its manifest opens packages that the program needs.
+     */
+    private static List<String> relaunch() {
+        List<String> command = new ArrayList<>();
+        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
+        String classPath = System.getProperty("java.class.path");
+        if (classPath.endsWith(".jar") && classPath.indexOf(File.pathSeparatorChar) < 0) {
+            command.addAll(List.of("-jar", Path.of(classPath).toAbsolutePath().toString()));
+        } else {
+            command.addAll(List.of("-cp", classPath, Main.class.getName()));
+        }
+        return List.copyOf(command);
+    }
+
+    /**
+     * Where results go. Java's own {@code System.out} keeps quiet about what it could not write; this remembers it, so
+     * that a command can't end well over an empty file.
+     */
+    private static final class StandardOutput extends FilterOutputStream {
+        private static final int FAILED = 1;
+        /** As shells count a program that writes to a pipe that nobody reads any more. */
+        private static final int BROKEN_PIPE = 141;
+
+        private @Nullable IOException trouble;
+
+        StandardOutput() {
+            this(new FileOutputStream(FileDescriptor.out));
+        }
+
+        StandardOutput(OutputStream out) {
+            super(new BufferedOutputStream(out));
+        }
+
+        /** Writes UTF-8, whatever the locale: a script under LANG=C must get the value that was published. */
+        PrintWriter writer() {
+            return new PrintWriter(new OutputStreamWriter(this, StandardCharsets.UTF_8), true);
+        }
+
+        @Override
+        public void write(int b) throws IOException {
+            write(new byte[] {(byte) b}, 0, 1);
+        }
+
+        @Override
+        public void write(byte[] bytes, int from, int length) throws IOException {
+            try {
+                out.write(bytes, from, length);
+            } catch (IOException e) {
+                throw remembered(e);
+            }
+        }
+
+        @Override
+        public void flush() throws IOException {
+            try {
+                out.flush();
+            } catch (IOException e) {
+                throw remembered(e);
+            }
+        }
+
+        private IOException remembered(IOException e) {
+            trouble = trouble == null ? e : trouble;
+            return e;
+        }
+
+        /**
+         * The exit code of a command that has written to this.
+         *
+         * @param code what the command returned
+         * @param err is told if its results are lost; whoever has closed a pipe knows it
+         */
+        int exitCode(int code, PrintWriter err) {
+            IOException lost = trouble;
+            if (lost == null) {
+                return code;
+            }
+            String why = String.valueOf(lost.getMessage());
+            if (why.contains("Broken pipe")) {
+                return code == 0 ? BROKEN_PIPE : code;
+            }
+            err.println("latchkey: cannot write to standard output: " + why);
+            err.flush();
+            return code == 0 ? FAILED : code;
+        }
+    }
+}

@@ -1,0 +1,422 @@
+package io.latchkey.cli.access;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.latchkey.cli.support.AdministratingCommand;
+import io.latchkey.cli.support.ApiClient;
+import io.latchkey.cli.support.CliFailure;
+import io.latchkey.cli.support.ClientCommand.CommandGroup;
+import io.latchkey.cli.support.ExitCode;
+import io.latchkey.cli.support.KeyName;
+import io.latchkey.cli.support.Table;
+import io.latchkey.server.security.authz.Role;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "access",
+        description = "Check permissions and control anonymous access.",
+        subcommands = {
+            AccessCommand.Explain.class,
+            AccessCommand.Status.class,
+            AccessCommand.Close.class,
+            AccessCommand.Open.class
+        },
+        footer = {
+            "  latchkey access explain ann write orders/pool.max",
+            "  latchkey access explain ben lock orders/17",
+            "  latchkey access status                 show the anonymous permissions of the client port",
+            "  latchkey access close                  require authentication on the client port",
+            "  latchkey access open                   restore the previous anonymous permissions"
+        })
+public final class AccessCommand extends CommandGroup {
+    @Command(
+            name = "explain",
+            description =
+                    "Check a permission and show the rule that decides it.%nOnly administrators can check other users.",
+            footer = {
+                "  latchkey access explain ann write orders/pool.max",
+                "  latchkey access explain ben lock orders/17",
+                "  latchkey access explain k3v9x2ab read path:/app   an access token, by ID",
+                "  latchkey access explain ann administer server",
+                "",
+                "Exit codes: 0 allowed, 8 denied, 1 failure, 2 usage error, 3 user or token not found, 5 no server"
+                        + " reachable."
+            })
+    static final class Explain extends AdministratingCommand {
+        @Parameters(index = "0", paramLabel = "WHO", description = "User name or access token ID.")
+        private String who = "";
+
+        @Parameters(index = "1", paramLabel = "VERB", description = "Action: read, write, lock or administer.")
+        private String verb = "";
+
+        @Parameters(
+                index = "2",
+                paramLabel = "TARGET",
+                description =
+                        "Resource: a key (orders/pool.max), a lock (lock:orders/17), an election (election:scheduler), a"
+                                + " znode (path:/app), or 'server'.")
+        private String target = "";
+
+        @Override
+        protected Answer answer() throws InterruptedException {
+            JsonNode decision = ask("/access/explain?who=" + KeyName.encode(who) + "&verb=" + KeyName.encode(verb)
+                    + "&target=" + KeyName.encode(target));
+            boolean allowed = decision.path("allowed").asBoolean();
+            Answer answer = new Answer(
+                            decision,
+                            (allowed ? "yes: " : "no: ")
+                                    + decision.path("because").asText())
+                    .with(allowed ? ExitCode.OK : ExitCode.NOT_ALLOWED);
+            ClientPort port = allowed || asJson() ? null : ClientPort.of(ask(ROLES));
+            return port == null || !port.isOpen()
+                    ? answer
+                    : answer.noting("this applies to HTTP; on the client port, unauthenticated clients can also "
+                            + ClientPort.inWords(port.rules()) + "; see 'latchkey access status'");
+        }
+    }
+
+    @Command(
+            name = "status",
+            description = "Show anonymous permissions and connected anonymous clients.",
+            footer = {
+                "  latchkey access status",
+                "  latchkey access status --api https://a:8080,https://b:8080,https://c:8080    query all servers",
+                "  latchkey access status -o json",
+                "",
+                "Exit codes: 0 the port requires authentication, 8 anonymous access is allowed, 1 failure, 2 usage error,"
+                        + " 5 no server reachable."
+            })
+    static final class Status extends ClientPortCommand {
+        @Override
+        protected Answer answer() throws InterruptedException {
+            boolean users = hasUsers();
+            ClientPort port = port();
+            NamelessClients clients = clients();
+            ObjectNode json = clients.addTo(port.json().put("users", users));
+            if (!users) {
+                return new Answer(json, NO_USERS).with(ExitCode.NOT_ALLOWED);
+            }
+            List<String> lines = new ArrayList<>(clients.lines());
+            if (!port.isOpen()) {
+                lines.add(0, "the client port requires authentication");
+                return noting(clients, new Answer(json, lines));
+            }
+            lines.add(
+                    0,
+                    Table.printable("the client port is open: unauthenticated clients can "
+                            + ClientPort.inWords(port.rules())));
+            Answer open = noting(clients, new Answer(json, lines)).with(ExitCode.NOT_ALLOWED);
+            return asJson()
+                    ? open
+                    : open.noting("to require authentication, run: latchkey access close --api " + node());
+        }
+    }
+
+    @Command(
+            name = "close",
+            description = {
+                "Require authentication on the client port.",
+                "Lists the connected unauthenticated clients and prompts for confirmation, because their requests"
+                        + " are denied from then on. 'latchkey access open' restores the previous permissions."
+            },
+            footer = {
+                "  latchkey access close --dry-run        only list the unauthenticated clients",
+                "  latchkey access close --api https://a:8080,https://b:8080,https://c:8080    query all servers",
+                "  latchkey access close --yes            for scripts"
+            })
+    static final class Close extends ClientPortCommand {
+        @Mixin
+        private final Confirmation confirmation = new Confirmation();
+
+        @Override
+        protected Answer answer() throws InterruptedException {
+            if (!hasUsers()) {
+                throw new CliFailure(NO_USERS);
+            }
+            ClientPort port = port();
+            NamelessClients clients = clients();
+            if (!asJson()) { // before the question
+                clients.lines().forEach(out()::println);
+                out().flush();
+                clients.missing().ifPresent(this::say);
+            }
+            boolean change = port.isOpen() && !confirmation.dryRun();
+            if (change) {
+                confirmation.require(
+                        this,
+                        "require authentication on the client port? Requests from " + clients.count()
+                                + " connected clients will be denied; they keep their locks until their sessions end.");
+                shut(port);
+            }
+            ClientPort now = change ? new ClientPort(List.of(), port.rules()) : port;
+            return new Answer(clients.addTo(now.json().put("changed", change)), outcome(port, change));
+        }
+
+        private static String outcome(ClientPort port, boolean changed) {
+            if (changed) {
+                return "the client port now requires authentication; undo with: latchkey access open";
+            }
+            return port.isOpen()
+                    ? "nothing was changed: unauthenticated clients can " + ClientPort.inWords(port.rules())
+                    : "the client port already requires authentication";
+        }
+
+        /** First keeps the rules: if only this step is done, the port is as it was. */
+        private void shut(ClientPort port) throws InterruptedException {
+            try {
+                put(ClientPort.KEPT, port.rules());
+            } catch (CliFailure e) {
+                throw refused("the client port is still open, because its current rules could not be saved", e);
+            }
+            try {
+                put(Role.ANONYMOUS, List.of());
+            } catch (CliFailure e) {
+                throw refused("the client port may still be open", e);
+            }
+        }
+    }
+
+    @Command(
+            name = "open",
+            description = "Restore anonymous access after 'latchkey access close'.",
+            footer = {
+                "  latchkey access open --dry-run         only show the permissions to restore",
+                "  latchkey access open",
+                "  latchkey access open --yes             for scripts"
+            })
+    static final class Open extends ClientPortCommand {
+        @Mixin
+        private final Confirmation confirmation = new Confirmation();
+
+        @Override
+        protected Answer answer() throws InterruptedException {
+            ClientPort port = port();
+            if (port.isOpen()) {
+                return told(
+                        port,
+                        false,
+                        "the client port is already open: unauthenticated clients can "
+                                + ClientPort.inWords(port.rules()));
+            }
+            List<String> rules = port.kept();
+            if (rules == null) {
+                throw new CliFailure(
+                        ExitCode.NOT_FOUND,
+                        "no saved permissions found, because the port was not closed with 'latchkey access close'; grant"
+                                + " specific permissions with: latchkey roles set " + Role.ANONYMOUS
+                                + " \"read config:\", or all with: latchkey roles remove " + Role.ANONYMOUS);
+            }
+            String allowed = "unauthenticated clients can " + ClientPort.inWords(rules);
+            if (confirmation.dryRun()) {
+                return told(port, false, "nothing was changed; after 'latchkey access open', " + allowed);
+            }
+            confirmation.require(this, "open the client port? Afterwards, " + allowed + ".");
+            open(rules);
+            return told(new ClientPort(rules, null), true, "the client port is open: " + allowed);
+        }
+
+        private static Answer told(ClientPort port, boolean changed, String text) {
+            return new Answer(port.json().put("changed", changed), text);
+        }
+
+        /** First opens the port: if only this step is done, it is as before, and the kept rules do no harm. */
+        private void open(List<String> rules) throws InterruptedException {
+            try {
+                if (ClientPort.areThoseOfTheStart(rules)) {
+                    remove(Role.ANONYMOUS); // as if nobody had ever changed it
+                } else {
+                    put(Role.ANONYMOUS, rules);
+                }
+            } catch (CliFailure e) {
+                throw refused("the client port may still require authentication", e);
+            }
+            try {
+                remove(ClientPort.KEPT);
+            } catch (CliFailure e) {
+                say("NOTE: cannot remove the unused role " + ClientPort.KEPT + ": " + e.getMessage());
+            }
+        }
+    }
+
+    /** Shared by the commands that show, shut and open the client port for those who have not signed in. */
+    private abstract static class ClientPortCommand extends AdministratingCommand {
+        static final String NO_USERS =
+                "authentication is disabled on all ports because no users exist; create the first with: latchkey"
+                        + " users add NAME --role admin";
+
+        private static final String SIGN_IN_REQUIRED = "signInRequired";
+
+        final boolean hasUsers() throws InterruptedException {
+            return ask("/access/me").path(SIGN_IN_REQUIRED).asBoolean();
+        }
+
+        final ClientPort port() throws InterruptedException {
+            return ClientPort.of(ask(ROLES));
+        }
+
+        /** Asks each server that was named; one that does not answer is told, and counts as not asked. */
+        final NamelessClients clients() throws InterruptedException {
+            NamelessClients clients = new NamelessClients();
+            CliFailure trouble = null;
+            boolean any = false;
+            for (URI node : api().nodes()) {
+                try {
+                    JsonNode cluster = ask(node, "/cluster");
+                    clients.add(cluster, ask(node, "/sessions"));
+                    any = true;
+                } catch (CliFailure e) {
+                    trouble = e;
+                    say(String.valueOf(e.getMessage()));
+                }
+            }
+            if (!any && trouble != null) {
+                throw new CliFailure(trouble.exitCode(), "cannot list the connected clients of any server");
+            }
+            return clients;
+        }
+
+        /** Nobody takes a list for complete that is not. */
+        final Answer noting(NamelessClients clients, Answer answer) {
+            return asJson() ? answer : answer.noting(clients.missing());
+        }
+
+        /** Gives a role these rules. */
+        final void put(String role, List<String> rules) throws InterruptedException {
+            send("PUT", ROLES + "/" + role, Map.of("rules", rules));
+        }
+
+        final void remove(String role) throws InterruptedException {
+            send("DELETE", ROLES + "/" + role, null);
+        }
+
+        /** Why a step was refused, with what was reached and what is missing. */
+        static CliFailure refused(String state, CliFailure why) {
+            return new CliFailure(
+                    why.exitCode(),
+                    state + ": " + why.getMessage()
+                            + (why.exitCode() == ExitCode.FAILED
+                                    ? ". This requires an administrator who has every permission that " + Role.ANONYMOUS
+                                            + " has on an open port, such as a user with the role " + Role.ADMIN
+                                    : ""));
+        }
+    }
+
+    /**
+     * Who is connected to the client port without having signed in. Each server knows that of its own connections only,
+     * so each has to be asked.
+     */
+    private static final class NamelessClients {
+        private static final int HOLDS_SHOWN = 3;
+
+        /** As the command tells them. */
+        private final ArrayNode clients = ApiClient.JSON.createArrayNode();
+
+        private final SortedSet<Integer> members = new TreeSet<>();
+        private final SortedSet<Integer> asked = new TreeSet<>();
+        private final Set<String> sessions = new HashSet<>();
+        private final Set<String> connected = new HashSet<>();
+        private long untold;
+
+        /** Adds what one server says; a server that has two addresses counts once. */
+        void add(JsonNode cluster, JsonNode answer) {
+            for (JsonNode server : cluster.path("servers")) {
+                if (!server.path("kind").asText().equals("NONE")) {
+                    members.add(server.path("serverId").asInt());
+                }
+            }
+            if (!asked.add(cluster.path("serverId").asInt())) {
+                return;
+            }
+            untold = Math.max(
+                    untold,
+                    answer.path("total").asLong() - answer.path("sessions").size());
+            for (JsonNode session : answer.path("sessions")) {
+                sessions.add(session.path("id").asText());
+                if (!session.path("address").asText("").isEmpty()) {
+                    connected.add(session.path("id").asText());
+                    if (session.path("user").asText("").isEmpty()) {
+                        add(cluster.path("serverId").asInt(), session);
+                    }
+                }
+            }
+        }
+
+        private void add(int server, JsonNode session) {
+            ObjectNode client = clients.addObject().put("serverId", server);
+            client.set("session", session.path("id"));
+            for (String field : List.of("address", "ephemeralCount", "ephemerals")) {
+                client.set(field, session.path(field));
+            }
+        }
+
+        int count() {
+            return clients.size();
+        }
+
+        private SortedSet<Integer> notAsked() {
+            SortedSet<Integer> others = new TreeSet<>(members);
+            others.removeAll(asked);
+            return others;
+        }
+
+        List<String> lines() {
+            if (clients.isEmpty()) {
+                return List.of("no unauthenticated clients are connected");
+            }
+            List<String> lines = new ArrayList<>(Table.of("SERVER=serverId, ADDRESS, SESSION, HOLDS")
+                    .with(
+                            "ADDRESS",
+                            client -> client.path("address").asText().replaceFirst("^/", "")) // as ZooKeeper has it
+                    .with("HOLDS", NamelessClients::holds)
+                    .rows(clients)
+                    .lines());
+            lines.add(0, "unauthenticated clients:");
+            return lines;
+        }
+
+        /** What this list can't show. */
+        Optional<String> missing() {
+            List<String> missing = new ArrayList<>();
+            if (!notAsked().isEmpty()) {
+                missing.add("server " + Table.joined(ids(notAsked())) + " was not queried and may hold some of the "
+                        + (sessions.size() - connected.size())
+                        + " remaining sessions; list all servers with --api URL,URL,URL");
+            }
+            if (untold > 0) {
+                missing.add("only the first " + sessions.size() + " sessions are listed; " + untold + " more exist");
+            }
+            return missing.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", missing));
+        }
+
+        private static String holds(JsonNode client) {
+            List<String> paths = client.path("ephemerals")
+                    .valueStream()
+                    .limit(HOLDS_SHOWN)
+                    .map(JsonNode::asText)
+                    .toList();
+            int more = client.path("ephemeralCount").asInt() - paths.size();
+            return String.join(", ", paths) + (more > 0 ? " and " + more + " more" : "");
+        }
+
+        private static JsonNode ids(SortedSet<Integer> servers) {
+            return ApiClient.JSON.valueToTree(servers);
+        }
+
+        ObjectNode addTo(ObjectNode json) {
+            json.set("clients", clients);
+            return json.set("serversNotAsked", ids(notAsked()));
+        }
+    }
+}

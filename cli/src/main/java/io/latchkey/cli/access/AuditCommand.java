@@ -1,0 +1,142 @@
+package io.latchkey.cli.access;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.latchkey.cli.support.AdministratingCommand;
+import io.latchkey.cli.support.DurationText;
+import io.latchkey.cli.support.KeyName;
+import io.latchkey.cli.support.Table;
+import io.latchkey.server.audit.AuditRecord;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeParseException;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.TypeConversionException;
+
+@Command(
+        name = "audit",
+        description = "Show the audit log, newest first.",
+        footer = {
+            "  latchkey audit",
+            "  latchkey audit --since 2d --who ann",
+            "  latchkey audit orders/pool.max",
+            "  latchkey audit orders --action delete --since 2026-11-27 --until '2026-11-28 09:00'",
+            "  latchkey audit --since 1h -o json | jq -c '.records[]'",
+            "",
+            "SOURCE is http, client port or server. CLIENT identifies the endpoint or library; text in"
+                    + " parentheses is reported by the client and is not verified."
+        })
+public final class AuditCommand extends AdministratingCommand {
+    private static final int LIMIT_MAX = 10_000;
+
+    private static final String HOW = " Accepts an age (2d) or a local time ('2026-11-27 18:30' or 2026-11-27).";
+
+    @Option(
+            names = "--since",
+            paramLabel = "TIME",
+            description = "Show records at or after this time." + HOW + " Default: all retained records.")
+    private @Nullable String since;
+
+    @Option(names = "--until", paramLabel = "TIME", description = "Show records up to this time." + HOW)
+    private @Nullable String until;
+
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "KEY",
+            description =
+                    "Show only changes to this key, NAMESPACE or NAMESPACE/PREFIX/, including approvals, settings and"
+                            + " gray releases.")
+    private @Nullable String key;
+
+    @Option(
+            names = "--action",
+            paramLabel = "ACTION",
+            description = "Filter by the ACTION column, for example make, change, delete or 'sign in'.")
+    private @Nullable String action;
+
+    @Option(
+            names = "--who",
+            paramLabel = "NAME",
+            description = "Filter by user, or by 'token ID' for an access token or a login.")
+    private @Nullable String who;
+
+    @Option(
+            names = "--limit",
+            paramLabel = "N",
+            defaultValue = "100",
+            description = "Maximum number of records, 1 to 10000. Default: ${DEFAULT-VALUE}.")
+    private int limit = 100;
+
+    @Override
+    protected Answer answer() throws InterruptedException {
+        if (limit < 1 || limit > LIMIT_MAX) {
+            throw misused("--limit must be between 1 and " + LIMIT_MAX + ", but is " + limit);
+        }
+        long now = System.currentTimeMillis();
+        String query = "?limit=" + limit
+                + (since == null ? "" : "&since=" + ms(since, now, false))
+                + (until == null ? "" : "&until=" + ms(until, now, true))
+                + with("who", who)
+                + with("action", action)
+                + with("key", key == null ? null : KeyName.parsePrefix(key).toString());
+        JsonNode answer = ask("/access/audit" + query);
+        Table table = Table.of("TIME=timeMs, USER=who, ADDRESS=from, SOURCE=door, ACTION, TARGET, RESULT, CLIENT=way")
+                .with("RESULT", AuditCommand::result)
+                .with("CLIENT", AuditCommand::way);
+        Answer records = new Answer(answer, table.rows(answer.path("records")));
+        int found = answer.path("records").size();
+        if (asJson() || (found > 0 && found < limit)) {
+            return records;
+        } else if (found == limit) {
+            return records.noting("older records may exist; raise --limit to see them");
+        }
+        return records.noting(
+                action == null || AuditRecord.ACTIONS.contains(action)
+                        ? "no matching records; auditing starts when the first user is created"
+                        : "no records with action '" + action + "'; valid actions: "
+                                + String.join(", ", AuditRecord.ACTIONS));
+    }
+
+    private static String result(JsonNode record) {
+        String detail = record.path("detail").asText();
+        return record.path("result").asText() + (detail.isEmpty() ? "" : ": " + detail);
+    }
+
+    private static String way(JsonNode record) {
+        String says = record.path("says").asText();
+        return record.path("way").asText() + (says.isEmpty() ? "" : " (" + says + ")");
+    }
+
+    private static String with(String name, @Nullable String value) {
+        return value == null ? "" : "&" + name + "=" + KeyName.encode(value);
+    }
+
+    /** @param end whether a day without a time means its end */
+    private long ms(String text, long now, boolean end) {
+        try {
+            return Math.max(0, now - new DurationText().convert(text).toMillis());
+        } catch (TypeConversionException e) {
+            // no duration: then it is a time
+        }
+        String time = text.strip().replace(' ', 'T');
+        ZoneId here = ZoneId.systemDefault();
+        try {
+            if (time.contains("T")) {
+                return DateTimeFormatter.ISO_DATE_TIME
+                        .withZone(here) // where the text has none
+                        .parse(time, Instant::from)
+                        .toEpochMilli();
+            }
+            LocalDate day = LocalDate.parse(time);
+            Instant begin = (end ? day.plusDays(1) : day).atStartOfDay(here).toInstant();
+            return begin.toEpochMilli() - (end ? 1 : 0);
+        } catch (DateTimeParseException e) {
+            throw misused("invalid time '" + text
+                    + "'; use an age such as 2d or 30m, a date such as 2026-11-27, or '2026-11-27 18:30'");
+        }
+    }
+}

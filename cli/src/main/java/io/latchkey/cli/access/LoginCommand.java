@@ -1,0 +1,129 @@
+package io.latchkey.cli.access;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.latchkey.cli.support.AdministratingCommand;
+import io.latchkey.cli.support.ApiClient;
+import io.latchkey.cli.support.CliFailure;
+import io.latchkey.cli.support.ClientCommand;
+import io.latchkey.cli.support.DurationText;
+import io.latchkey.cli.support.ExitCode;
+import io.latchkey.cli.support.KeptLogins;
+import io.latchkey.cli.support.KeyName;
+import io.latchkey.cli.support.NotAllowed;
+import io.latchkey.cli.support.SignInOptions.SignInProof;
+import io.latchkey.cli.support.Table;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+@Command(
+        name = "login",
+        description = {
+            "Sign in and store a token for later commands.",
+            "Prompts for the user name and password. The token is stored in ~/.config/latchkey/logins.json"
+                    + " ($$LATCHKEY_LOGIN_FILE), readable only by you."
+        },
+        footer = {
+            "  latchkey login --api https://db1.example:8080",
+            "  latchkey login --api https://db1.example:8080 --ca ca.crt --user ann   also stores --ca",
+            "  latchkey logout --api https://db1.example:8080"
+        })
+public final class LoginCommand extends ClientCommand {
+    @Mixin
+    private final ApiOptions api = new ApiOptions();
+
+    @Option(
+            names = "--expires",
+            paramLabel = "TIME",
+            converter = DurationText.class,
+            defaultValue = "7d",
+            description = "Lifetime of the login. Default: ${DEFAULT-VALUE}.")
+    private Duration expires = Duration.ofDays(7);
+
+    @Override
+    protected int run() throws InterruptedException {
+        List<URI> nodes = api.nodes();
+        KeptLogins logins = api.signIn().logins();
+        Path place = logins.place();
+        SignInProof proof = api.signIn().byPassword("User name for " + nodes.get(0));
+        ApiClient client = api.client(proof);
+        JsonNode me = client.get("/access/me");
+        if (!me.path("signInRequired").asBoolean()) {
+            throw new CliFailure(
+                    ExitCode.CONFLICT,
+                    "authentication is disabled on " + nodes.get(0)
+                            + " because no users exist; create the first with: latchkey users add NAME --role admin");
+        }
+        JsonNode made = makeToken(client, me.path("roles"));
+        KeptLogins.Login before = logins.of(nodes.get(0));
+        Path authority = api.authority(nodes);
+        String user = String.valueOf(proof.user());
+        logins.keep(
+                nodes,
+                new KeptLogins.Login(
+                        user,
+                        made.path("id").asText(),
+                        made.path("token").asText(),
+                        authority == null ? null : authority.toAbsolutePath()));
+        if (before != null) {
+            LogoutCommand.revoke(client, before.id());
+        }
+        out().println(Table.printable("signed in to " + nodes.get(0) + " as " + user + " until "
+                + TokensCommand.ListTokens.expiry(made) + " (" + place + ")"));
+        return ExitCode.OK;
+    }
+
+    /** Makes a token. If the password is wrong, this is where it shows, and the server's message is enough. */
+    private JsonNode makeToken(ApiClient client, JsonNode roles) throws InterruptedException {
+        Map<String, Object> body = TokensCommand.CreateToken.body("login", roles, expires);
+        body.put("personal", true);
+        try {
+            return client.sendJson("POST", AdministratingCommand.TOKENS, body);
+        } catch (NotAllowed.SignInRequired e) {
+            throw new CliFailure(e.exitCode(), e.detail());
+        }
+    }
+
+    @Command(
+            name = "logout",
+            description = "Revoke and delete the token stored by 'latchkey login'.",
+            footer = {"  latchkey logout", "  latchkey logout --api https://db1.example:8080"})
+    public static final class LogoutCommand extends ClientCommand {
+        @Mixin
+        private final ApiOptions api = new ApiOptions();
+
+        @Override
+        protected int run() throws InterruptedException {
+            KeptLogins logins = api.signIn().logins();
+            for (URI node : api.nodes()) {
+                KeptLogins.Login login = logins.of(node);
+                if (login == null) {
+                    out().println("you are not signed in to " + node);
+                    continue;
+                }
+                revoke(api.client(SignInProof.token(login.token())), login.id());
+                logins.forget(login.id());
+                out().println(Table.printable("signed out " + login.user() + " from " + node));
+            }
+            return ExitCode.OK;
+        }
+
+        /** Revokes a token. If it is not valid any more, that is good too. */
+        static void revoke(ApiClient client, String id) throws InterruptedException {
+            try {
+                client.send("DELETE", AdministratingCommand.TOKENS + "/" + KeyName.encode(id), Map.of(), null);
+            } catch (NotAllowed.SignInRequired e) {
+                return; // it has expired, or somebody else has revoked it
+            } catch (CliFailure e) {
+                if (e.exitCode() != ExitCode.NOT_FOUND) {
+                    throw e;
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,96 @@
+package io.latchkey.cli.access;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.latchkey.cli.support.AdministratingCommand;
+import io.latchkey.cli.support.ClientCommand.CommandGroup;
+import io.latchkey.cli.support.KeyName;
+import io.latchkey.cli.support.Table;
+import java.util.List;
+import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "roles",
+        description = {
+            "Manage roles and their permissions.",
+            "A rule is an action (read, write, lock, administer) and a resource: orders/ for keys with that"
+                    + " prefix (or locks, with the action lock), lock:orders/ for locks, path:/app for znodes, or server"
+                    + " for the cluster.",
+            "\"lock election:orders/\" allows joining elections with that prefix, but not removing other"
+                    + " candidates."
+        },
+        subcommands = {RolesCommand.ListRoles.class, RolesCommand.SetRole.class, RolesCommand.RemoveRole.class},
+        footer = {
+            "  latchkey roles list",
+            "  latchkey roles set orders-team \"read orders/\" \"write orders/\" \"lock orders/\"",
+            "  latchkey roles remove orders-team"
+        })
+public final class RolesCommand extends CommandGroup {
+    @Command(
+            name = "list",
+            description =
+                    "List roles and their rules.%nUsers who are not administrators see only the roles visible to them.",
+            footer = {"  latchkey roles list", "  latchkey roles list -o json"})
+    static final class ListRoles extends AdministratingCommand {
+        @Override
+        protected Answer answer() throws InterruptedException {
+            JsonNode answer = ask(ROLES);
+            Table table = Table.of("ROLE=name, KIND, RULES")
+                    .with("KIND", role -> role.path("builtIn").asBoolean() ? "built in" : "own");
+            return new Answer(answer, table.rows(answer.path("roles")));
+        }
+    }
+
+    @Command(
+            name = "set",
+            description =
+                    "Create a role or replace its rules.%nThe change applies immediately to all users and tokens with"
+                            + " the role.",
+            footer = {
+                "  latchkey roles set orders-team \"read orders/\" \"write orders/\"",
+                "  latchkey roles set locker \"lock orders/\" \"read orders/\"",
+                "  latchkey roles set candidate \"lock election:scheduler\"",
+                "  latchkey roles set app \"write path:/app\"",
+                "  latchkey roles set anonymous --no-rules  deny everything to unauthenticated clients"
+            })
+    static final class SetRole extends AdministratingCommand {
+        @Parameters(index = "0", paramLabel = "NAME", description = "Role name.")
+        private String name = "";
+
+        @Parameters(
+                index = "1..*",
+                arity = "0..*",
+                paramLabel = "RULE",
+                description = "An action and a resource, in quotes, for example \"read orders/\".")
+        private List<String> rules = List.of();
+
+        @Option(names = "--no-rules", description = "Remove all rules, so that the role grants no permissions.")
+        private boolean none;
+
+        @Override
+        protected Answer answer() throws InterruptedException {
+            if (none == !rules.isEmpty()) {
+                throw misused("specify either at least one RULE in quotes, such as \"read orders/\", or --no-rules");
+            }
+            JsonNode role = send("PUT", ROLES + "/" + KeyName.encode(name), Map.of("rules", rules));
+            return new Answer(role, name + " allows: " + (none ? "nothing" : Table.joined(role.path("rules"))));
+        }
+    }
+
+    @Command(
+            name = "remove",
+            description = "Delete a role that is not assigned to any user or token.",
+            footer = "  latchkey roles remove orders-team")
+    static final class RemoveRole extends AdministratingCommand {
+        @Parameters(paramLabel = "NAME", description = "Role name.")
+        private String name = "";
+
+        @Override
+        protected Answer answer() throws InterruptedException {
+            send("DELETE", ROLES + "/" + KeyName.encode(name), null);
+            return new Answer(null, "removed " + name);
+        }
+    }
+}

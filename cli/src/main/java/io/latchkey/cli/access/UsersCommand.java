@@ -1,0 +1,382 @@
+package io.latchkey.cli.access;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import io.latchkey.cli.support.AdministratingCommand;
+import io.latchkey.cli.support.CliFailure;
+import io.latchkey.cli.support.ClientCommand.CommandGroup;
+import io.latchkey.cli.support.ExitCode;
+import io.latchkey.cli.support.KeyName;
+import io.latchkey.cli.support.SignInOptions;
+import io.latchkey.cli.support.SignInOptions.SecretFile;
+import io.latchkey.cli.support.SignInOptions.Terminal;
+import io.latchkey.cli.support.Table;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "users",
+        description = {
+            "Manage users and service accounts.",
+            "Creating the first user enables authentication, and that user must be an administrator. Create it"
+                    + " on a server's machine, as root or as the server's user, so that the command can read the"
+                    + " admin key."
+        },
+        subcommands = {
+            UsersCommand.ListUsers.class,
+            UsersCommand.AddUser.class,
+            UsersCommand.SetUser.class,
+            UsersCommand.SignOutUser.class,
+            UsersCommand.RemoveUser.class
+        },
+        footer = {
+            "  latchkey users add ann --role admin    create the first user",
+            "  latchkey users list",
+            "  latchkey users set ann --new-password  reset a password",
+            "  latchkey users sign-out ben            end all browser and CLI logins",
+            "  latchkey users remove ben"
+        })
+public final class UsersCommand extends CommandGroup {
+    private static final String WITH_TOKENS = "Also revoke the access tokens that the user created for applications.";
+    private static final int TOKENS_SHOWN = 10;
+
+    private static final String NO_USERS =
+            "authentication is disabled because no users exist; create the first with: latchkey users add NAME"
+                    + " --role admin";
+
+    /** The user of that name; a missing node if there is none. */
+    private static JsonNode named(String name, JsonNode answer) {
+        return answer.path("users")
+                .valueStream()
+                .filter(user -> user.path("name").asText().equals(name))
+                .findFirst()
+                .orElse(MissingNode.getInstance());
+    }
+
+    /** Tells a user's new password apart from the caller's own. */
+    private abstract static class OfUsers extends AdministratingCommand {
+        OfUsers() {
+            super(new ApiOptions(new SignInOptions.ForOthers()));
+        }
+    }
+
+    @Command(
+            name = "add",
+            description = "Create a user.%nPrompts for the password twice.",
+            footer = {
+                "  latchkey users add ann --role admin                 the first user; run on a server's machine",
+                "  latchkey users add ben --role editor:orders --role service",
+                "  latchkey users add ci --role viewer --password-file secret",
+                "  latchkey users add billing --role service --no-password    authenticates with a certificate"
+            })
+    static final class AddUser extends OfUsers {
+        @Parameters(paramLabel = "NAME", description = "User name.")
+        private String name = "";
+
+        @Option(
+                names = "--role",
+                required = true,
+                split = ",",
+                hideParamSyntax = true,
+                paramLabel = "ROLE[,ROLE...]",
+                description =
+                        "Role to assign: viewer, editor, publisher, service, admin, a namespace role such as editor:orders,"
+                                + " or a custom role ('latchkey roles list'). Repeatable.")
+        private List<String> roles = List.of();
+
+        @Option(
+                names = "--no-password",
+                description =
+                        "Create a user without a password, who authenticates only with a client certificate or an access"
+                                + " token.")
+        private boolean withoutPassword;
+
+        @Mixin
+        private final NewPassword password = new NewPassword();
+
+        @Override
+        protected Answer answer() throws InterruptedException {
+            if (withoutPassword && password.given()) {
+                throw misused("--no-password and --password-file cannot be combined");
+            }
+            JsonNode before = ask(USERS);
+            if (withoutPassword && before.path("users").isEmpty()) {
+                throw misused("the first user must have a password, in order to create other users");
+            }
+            ClientPort port = ClientPort.of(ask(ROLES));
+            if (!named(name, before).isMissingNode()) {
+                throw new CliFailure(
+                        ExitCode.CONFLICT,
+                        "user " + name + " already exists; to change it, run: latchkey users set " + name);
+            }
+            Map<String, Object> body = new TreeMap<>(Map.of("roles", roles));
+            if (!withoutPassword) {
+                body.put("password", password.of(name));
+            }
+            JsonNode made = send("PUT", USERS + "/" + KeyName.encode(name), body);
+            Answer answer =
+                    new Answer(made, "created user " + name + " with roles: " + Table.joined(made.path("roles")));
+            if (before.path("users").isEmpty()) {
+                answer = answer.noting(
+                        "the admin UI, HTTP API and CLI now require authentication; sign in with: latchkey login --api "
+                                + node());
+            }
+            return port.isWideOpen() ? answer.noting(port.warning(node())) : answer;
+        }
+    }
+
+    @Command(
+            name = "list",
+            description = "List users and their roles.",
+            footer = {
+                "  latchkey users list",
+                "  latchkey users list -o json | jq -r '.users[] | select(.disabled) | .name'"
+            })
+    static final class ListUsers extends OfUsers {
+        @Override
+        protected Answer answer() throws InterruptedException {
+            JsonNode answer = ask(USERS);
+            Table table = Table.of("USER=name, ROLES, STATE").with("STATE", user -> state(user) + samePerson(user));
+            return answer.path("users").isEmpty()
+                    ? new Answer(answer, NO_USERS)
+                    : new Answer(answer, table.rows(answer.path("users")));
+        }
+
+        static String samePerson(JsonNode user) {
+            JsonNode others = user.path("samePerson");
+            return others.isEmpty() ? "" : ", same person as " + Table.joined(others);
+        }
+
+        private static String state(JsonNode user) {
+            if (user.path("disabled").asBoolean()) {
+                return "disabled";
+            }
+            String provider = user.path("provider").asText("");
+            if (!provider.isEmpty() && !user.path("provider").isNull()) {
+                return "signs in with " + provider;
+            }
+            return user.path("hasPassword").asBoolean() ? "active" : "no password";
+        }
+    }
+
+    @Command(
+            name = "remove",
+            description =
+                    "Delete a user and end their logins.%nAccess tokens that the user created for applications stay"
+                            + " valid and are listed, unless you add --with-tokens.",
+            footer = {
+                "  latchkey users remove ben",
+                "  latchkey users remove ben --with-tokens   also revoke the tokens that ben created"
+            })
+    static final class RemoveUser extends OfUsers {
+        @Parameters(paramLabel = "NAME", description = "User name.")
+        private String name = "";
+
+        @Option(names = "--with-tokens", description = WITH_TOKENS)
+        private boolean withTokens;
+
+        @Override
+        protected Answer answer() throws InterruptedException {
+            JsonNode before = named(name, ask(USERS));
+            send("DELETE", USERS + "/" + KeyName.encode(name) + withTokens(withTokens), null);
+            Answer done = new Answer(null, "removed " + name);
+            return withTokens ? done : done.noting(tokensLeft(before));
+        }
+    }
+
+    @Command(
+            name = "set",
+            description = "Change a user's roles, password, linked identity or status.",
+            footer = {
+                "  latchkey users set ben --role viewer      replace the roles",
+                "  latchkey users set ben --disable          undo with --enable",
+                "  latchkey users set ann --new-password     prompt for a new password",
+                "  latchkey users set ann-adm --same-as ann  neither can approve the other's drafts",
+                "  latchkey users set ann --new-password --admin-key-file /var/lib/latchkey/data/admin.key",
+                "                                            recover when no administrator can sign in"
+            })
+    static final class SetUser extends OfUsers {
+        @Parameters(paramLabel = "NAME", description = "User name.")
+        private String name = "";
+
+        @Option(
+                names = "--role",
+                split = ",",
+                hideParamSyntax = true,
+                paramLabel = "ROLE[,ROLE...]",
+                description = "Replace the user's roles. Repeatable.")
+        private List<String> roles = List.of();
+
+        @Option(
+                names = "--disable",
+                description =
+                        "Disable the user and end their logins. Access tokens that the user created for applications stay"
+                                + " valid and are listed.")
+        private boolean disable;
+
+        @Option(names = "--enable", description = "Enable a disabled user.")
+        private boolean enable;
+
+        @Option(
+                names = "--same-as",
+                paramLabel = "USER",
+                description =
+                        "Link to another account of the same person, to prevent self-approval of drafts. Pass NAME itself to"
+                                + " unlink, or '' to match accounts by name again.")
+        private @Nullable String sameAs;
+
+        @Option(names = "--new-password", description = "Prompt for a new password. Implied by --password-file.")
+        private boolean newPassword;
+
+        @Option(names = "--with-tokens", description = WITH_TOKENS)
+        private boolean withTokens;
+
+        @Mixin
+        private final NewPassword password = new NewPassword();
+
+        @Override
+        protected Answer answer() throws InterruptedException {
+            boolean withPassword = newPassword || password.given();
+            if (disable && enable) {
+                throw misused("--disable and --enable cannot be combined");
+            }
+            if (!disable && !enable && !withPassword && !withTokens && roles.isEmpty() && sameAs == null) {
+                throw misused(
+                        "nothing to change; specify --role, --disable, --enable, --new-password, --same-as or --with-tokens");
+            }
+            JsonNode before = named(name, ask(USERS));
+            if (before.isMissingNode()) {
+                throw new CliFailure(
+                        ExitCode.NOT_FOUND,
+                        "user " + name
+                                + " not found; see 'latchkey users list', or create it with 'latchkey users add'");
+            }
+            Map<String, Object> body = new HashMap<>();
+            body.put("disabled", disable || (!enable && before.path("disabled").asBoolean()));
+            if (before.has("version")) { // servers of earlier releases have none
+                body.put("version", before.path("version"));
+            }
+            if (!roles.isEmpty()) {
+                body.put("roles", roles);
+            }
+            if (sameAs != null) {
+                body.put("samePersonAs", sameAs.isEmpty() ? null : sameAs);
+            }
+            if (withPassword) {
+                body.put("password", password.of(name));
+            }
+            JsonNode now = send("PUT", USERS + "/" + KeyName.encode(name) + withTokens(withTokens), body);
+            String state = now.path("disabled").asBoolean() ? ", disabled" : "";
+            Answer done = new Answer(
+                    now,
+                    "updated user " + name + " with roles: " + Table.joined(now.path("roles")) + state
+                            + ListUsers.samePerson(now));
+            return disable || withPassword || !roles.isEmpty() ? done.noting(tokensLeft(now)) : done;
+        }
+    }
+
+    @Command(
+            name = "sign-out",
+            description = {
+                "Sign a user out everywhere.%nImmediately ends browser logins, CLI logins, personal tokens, and"
+                        + " client sessions with their locks, for all linked accounts of the person.",
+                "The user can sign in again unless you add --disable. Access tokens that the user created for"
+                        + " applications stay valid and are listed, unless you add --with-tokens."
+            },
+            footer = {
+                "  latchkey users sign-out ann                            after losing a laptop",
+                "  latchkey users sign-out ann --disable --with-tokens    offboarding",
+                "  latchkey users sign-out ann --yes                      do not prompt about linked accounts"
+            })
+    static final class SignOutUser extends OfUsers {
+        @Parameters(paramLabel = "NAME", description = "User name, or any linked account of the person.")
+        private String name = "";
+
+        @Option(names = "--disable", description = "Also disable all accounts of the person.")
+        private boolean disable;
+
+        @Option(names = "--with-tokens", description = WITH_TOKENS)
+        private boolean withTokens;
+
+        @Mixin
+        private final Confirmation confirmation = new Confirmation();
+
+        @Override
+        protected Answer answer() throws InterruptedException {
+            String others = Table.joined(named(name, ask(USERS)).path("samePerson"));
+            if (confirmation.dryRun()) {
+                say("dry run; this would sign out " + name + (others.isEmpty() ? "" : ", " + others));
+                return Answer.NONE;
+            } else if (!others.isEmpty()) { // they may have been found by a name that two people have
+                confirmation.require(
+                        this,
+                        "sign out " + name + " and the linked accounts " + others
+                                + "? If they belong to different people, cancel and remove the link by linking the user to itself: latchkey users set NAME --same-as NAME.");
+            }
+            JsonNode answer = send(
+                    "POST",
+                    USERS + "/" + KeyName.encode(name) + "/sign-out",
+                    Map.of("disable", disable, "withTokens", withTokens));
+            String names = String.join(" and ", Table.texts(answer.path("users"), "name"));
+            Answer done = new Answer(answer, "signed out " + names + (disable ? ", now disabled" : ""));
+            for (JsonNode user : answer.path("users")) {
+                done = done.noting(tokensLeft(user));
+            }
+            return done;
+        }
+    }
+
+    /** Where a user's new password comes from. */
+    private static final class NewPassword {
+        /** the longer name can't be confused with the option for one's own password */
+        @Option(
+                names = {"--password-file", "--new-password-file"},
+                paramLabel = "FILE",
+                description = "File containing the new password. Default: prompt twice.")
+        private @Nullable Path file;
+
+        boolean given() {
+            return file != null;
+        }
+
+        String of(String user) {
+            return file != null
+                    ? SecretFile.read(file, "the new password")
+                    : Terminal.newPassword(user, "pass the new password with --password-file FILE");
+        }
+    }
+
+    private static String withTokens(boolean revoke) {
+        return revoke ? "?withTokens=true" : "";
+    }
+
+    /**
+     * Tells which tokens go on that a user has made for applications, and how to end them.
+     *
+     * @param user as the API tells it
+     */
+    private static Optional<String> tokensLeft(JsonNode user) {
+        JsonNode tokens = user.path("tokens");
+        String shown = tokens.valueStream()
+                .limit(TOKENS_SHOWN)
+                .map(token ->
+                        token.path("id").asText() + " (" + token.path("name").asText() + ")")
+                .collect(Collectors.joining(", "));
+        int more = tokens.size() - TOKENS_SHOWN;
+        return shown.isEmpty()
+                ? Optional.empty()
+                : Optional.of("application tokens created by "
+                        + user.path("name").asText() + " are still valid: " + shown
+                        + (more > 0 ? " and " + more + " more" : "") + "; revoke them with: latchkey tokens revoke ID");
+    }
+}

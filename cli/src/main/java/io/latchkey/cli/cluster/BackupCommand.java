@@ -1,0 +1,348 @@
+package io.latchkey.cli.cluster;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.latchkey.cli.support.AdministratingCommand.AdminKeyOption;
+import io.latchkey.cli.support.ApiClient;
+import io.latchkey.cli.support.CliFailure;
+import io.latchkey.cli.support.ExitCode;
+import io.latchkey.cli.support.PrintingCommand;
+import io.latchkey.server.backup.Backup;
+import io.latchkey.server.backup.DataSet;
+import io.latchkey.server.settings.FileTrouble;
+import io.latchkey.zab.platform.BusyFiles;
+import io.latchkey.zab.platform.Rights;
+import io.latchkey.zab.tree.DataTree;
+import java.io.BufferedOutputStream;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "backup",
+        sortOptions = false,
+        description = {
+            "Save a backup of a running cluster.",
+            "The backup contains all configuration, history, znodes, locks and users as of one transaction. It"
+                    + " is verified before it gets its final name, and only its owner can read it. Any server can provide"
+                    + " it, without affecting clients."
+        },
+        footer = {
+            "  latchkey backup latchkey.backup",
+            "  latchkey backup /var/backups/latchkey --keep 14      for a daily cron job",
+            "  latchkey backup latchkey.backup --data-dir DIR       from the disk of a stopped server",
+            "  latchkey backup - | age -r KEY > latchkey.age        encrypt it before it is stored",
+            "",
+            "Restore it with 'latchkey restore'."
+        })
+public final class BackupCommand extends PrintingCommand {
+    @Parameters(
+            paramLabel = "FILE",
+            description =
+                    "Destination file, which replaces an existing backup. For an existing directory, the file name"
+                            + " includes the time. '-' writes to standard output.")
+    private Path named = Path.of("");
+
+    @Option(
+            names = "--keep",
+            paramLabel = "N",
+            description = "Retain the newest N backups in the directory and delete older ones.")
+    private @Nullable Integer keep;
+
+    @Option(
+            names = "--data-dir",
+            paramLabel = "DIR",
+            description = "Read from the data directory of a stopped server instead of a running cluster.")
+    private @Nullable Path dataDir;
+
+    @Option(
+            names = "--data-log-dir",
+            paramLabel = "DIR",
+            description = "That server's journal directory, if it is separate.")
+    private @Nullable Path logDir;
+
+    @Mixin
+    private final ApiOptions api = new ApiOptions();
+
+    @Mixin
+    private final AdminKeyOption adminKey = new AdminKeyOption();
+
+    @Override
+    protected int run() throws InterruptedException, IOException {
+        if (keep != null && keep < 1) {
+            throw misused("--keep must be at least 1");
+        }
+        if (keep != null && !Files.isDirectory(named)) {
+            throw misused("--keep requires an existing directory, but " + named + " is not one");
+        }
+        return named.toString().equals("-") ? pass() : save(new BackupTarget(named, Instant.now()));
+    }
+
+    /** Opens the destination of a backup, discarding the result of an earlier attempt. */
+    public interface Opener {
+        OutputStream open() throws IOException;
+    }
+
+    private void fetch(Path file, Opener opener) throws IOException, InterruptedException {
+        if (dataDir == null) {
+            ApiClient client = api.client().by(new Download(file, opener, this::say));
+            adminKey.send(client, "GET", "/cluster/backup", Map.of(), null);
+            return;
+        }
+        try (OutputStream out = new BufferedOutputStream(opener.open())) {
+            Backup.write(DataSet.read(dataDir, logDir).last(this::say), out);
+        }
+    }
+
+    /** Writes it to standard output once it is known to be whole. */
+    private int pass() throws IOException, InterruptedException {
+        if (asJson()) {
+            throw misused("-o json cannot be combined with '-', which writes the backup to standard output");
+        }
+        try (EncryptedSpool spool = new EncryptedSpool()) {
+            fetch(spool.path(), spool::write);
+            DataTree tree;
+            try (InputStream in = spool.read()) {
+                tree = Backup.read(in, "the downloaded backup");
+            }
+            try (InputStream in = spool.read();
+                    OutputStream out = new BufferedOutputStream(new FileOutputStream(FileDescriptor.out))) {
+                in.transferTo(out);
+            }
+            say(String.format("%,d znodes, as of transaction 0x%x", tree.nodeCount(), tree.zxid()));
+        }
+        return ExitCode.OK;
+    }
+
+    private int save(BackupTarget target) throws IOException, InterruptedException {
+        DataTree tree;
+        boolean replaces = Files.exists(target.file);
+        try {
+            Path partial = target.begin();
+            fetch(partial, () -> Files.newOutputStream(partial));
+            tree = target.finish();
+        } finally {
+            target.abandon();
+        }
+        if (replaces) {
+            say("replaced the existing backup; to retain older backups, specify a directory");
+        }
+        List<Path> old = keep == null ? List.of() : target.keep(keep);
+        long bytes = Files.size(target.file);
+        ObjectNode json = ApiClient.object()
+                .put("file", target.file.toString())
+                .put("bytes", bytes)
+                .put("zxid", Long.toString(tree.zxid()))
+                .put("znodes", tree.nodeCount())
+                .put("deleted", old.size());
+        List<String> lines = new ArrayList<>(List.of(String.format(
+                "saved %,d znodes as of transaction 0x%x to %s (%,d KiB)",
+                tree.nodeCount(), tree.zxid(), target.file, (bytes + 1023) >> 10)));
+        old.forEach(path -> lines.add("deleted " + path));
+        return print(new Answer(json, lines));
+    }
+
+    /**
+     * Where a backup is saved: in a named file, or in a directory in which each backup gets a name of its own. The file
+     * gets its name only after it has been read back, and only its owner can read it.
+     */
+    private static final class BackupTarget {
+        private static final DateTimeFormatter TIME =
+                DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
+        /** Backups that are sorted by name are also sorted by time. */
+        private static final String NAMES = "latchkey-[0-9]{8}T[0-9]{6}Z\\.backup";
+        /** The first bytes of every backup. */
+        private static final String BEGINNING = "LKSN";
+
+        final Path file;
+        private final Path unfinished;
+
+        /** @throws IOException if the file exists and is no backup, or if there is no such directory */
+        BackupTarget(Path named, Instant now) throws IOException {
+            boolean folder = Files.isDirectory(named);
+            file = (folder ? named.resolve("latchkey-" + TIME.format(now) + ".backup") : named).toAbsolutePath();
+            unfinished = file.resolveSibling(file.getFileName() + ".part");
+            if (!Files.isDirectory(folder())) {
+                throw new IOException("directory " + folder() + " does not exist; create it first");
+            }
+            if (Files.exists(file) && !isBackup(file)) {
+                throw new IOException(file + " exists and is not a backup; choose another name or delete it");
+            }
+        }
+
+        private static boolean isBackup(Path file) throws IOException {
+            try (InputStream in = Files.newInputStream(file)) {
+                return new String(in.readNBytes(BEGINNING.length()), StandardCharsets.ISO_8859_1).equals(BEGINNING);
+            }
+        }
+
+        private Path folder() {
+            Path folder = file.getParent();
+            return folder == null ? file : folder;
+        }
+
+        /** Makes an empty file to write to. */
+        Path begin() throws IOException {
+            try {
+                BusyFiles.delete(unfinished);
+                return Files.createFile(
+                        unfinished, Rights.of(file, "rw-------")); // its rights are set before it has content
+            } catch (FileSystemException e) { // often without a word but the file's name
+                String why =
+                        e instanceof NoSuchFileException ? "the file system does not allow it" : FileTrouble.why(e);
+                throw new IOException("cannot create a file in " + folder() + ": " + why, e);
+            }
+        }
+
+        /** Reads the backup back, makes it durable, and gives the file its name. */
+        DataTree finish() throws IOException {
+            DataTree tree = Backup.read(unfinished);
+            try (FileChannel channel = FileChannel.open(unfinished, StandardOpenOption.WRITE)) {
+                channel.force(true);
+            }
+            BusyFiles.move(unfinished, file);
+            return tree;
+        }
+
+        void abandon() {
+            try {
+                BusyFiles.delete(unfinished);
+            } catch (IOException e) {
+                // the next backup deletes it
+            }
+        }
+
+        /**
+         * Deletes the oldest backups in the directory, but only those that this class has named.
+         *
+         * @param newest how many to keep
+         * @return the deleted files
+         */
+        List<Path> keep(int newest) throws IOException {
+            List<Path> all;
+            try (Stream<Path> files = Files.list(folder())) {
+                all = files.filter(path -> path.getFileName().toString().matches(NAMES))
+                        .sorted()
+                        .toList();
+            }
+            List<Path> old = all.subList(0, Math.max(0, all.size() - newest));
+            for (Path path : old) {
+                BusyFiles.delete(path);
+            }
+            return old;
+        }
+    }
+
+    /** Saves an answer in a file. It may be long and slow; it fails only when nothing comes for a minute. */
+    public static final class Download implements ApiClient.Exchange {
+        private static final int LOOK_SECONDS = 5;
+        private static final int QUIET_SECONDS = 60;
+
+        private final Path file;
+        private final Opener opener;
+        private final Consumer<String> progress;
+        /** Why the file could not be written, at first. What comes after it is dropped. */
+        private final AtomicReference<IOException> trouble = new AtomicReference<>();
+
+        /**
+         * @param file an existing file; its content is replaced
+         * @param progress is told every few seconds how much has come
+         */
+        public Download(Path file, Opener opener, Consumer<String> progress) {
+            this.file = file;
+            this.opener = opener;
+            this.progress = progress;
+        }
+
+        /** Saves only an answer with status 200. The text of an error is returned instead. */
+        @Override
+        public HttpResponse<String> send(HttpClient http, HttpRequest.Builder request, Duration wait)
+                throws IOException, InterruptedException {
+            try (OutputStream out = opener.open()) {
+                CompletableFuture<HttpResponse<String>> answer = http.sendAsync(
+                        request.build(),
+                        head -> head.statusCode() == 200
+                                ? HttpResponse.BodySubscribers.mapping(
+                                        HttpResponse.BodySubscribers.ofByteArrayConsumer(
+                                                part -> part.ifPresent(bytes -> write(out, bytes))),
+                                        saved -> "")
+                                : HttpResponse.BodySubscribers.ofString(StandardCharsets.UTF_8));
+                try {
+                    return await(answer);
+                } finally {
+                    answer.cancel(true);
+                }
+            }
+        }
+
+        private void write(OutputStream out, byte[] bytes) {
+            if (trouble.get() == null) {
+                try {
+                    out.write(bytes);
+                } catch (IOException e) {
+                    trouble.set(e);
+                }
+            }
+        }
+
+        /** A disk that is full is no fault of the connection, and no other server can help. */
+        private void throwIfNotWritten() {
+            IOException e = trouble.get();
+            if (e != null) {
+                throw new CliFailure("cannot write " + file + ": " + e.getMessage());
+            }
+        }
+
+        private HttpResponse<String> await(CompletableFuture<HttpResponse<String>> answer)
+                throws IOException, InterruptedException {
+            long bytes = 0;
+            int quiet = 0;
+            while (quiet < QUIET_SECONDS) {
+                try {
+                    HttpResponse<String> response = answer.get(LOOK_SECONDS, TimeUnit.SECONDS);
+                    throwIfNotWritten();
+                    return response;
+                } catch (TimeoutException e) {
+                    throwIfNotWritten();
+                    long now = Files.size(file);
+                    quiet = now == bytes ? quiet + LOOK_SECONDS : 0;
+                    bytes = now;
+                    progress.accept(String.format("%,d KiB downloaded", bytes >> 10));
+                } catch (ExecutionException e) {
+                    throw e.getCause() instanceof IOException cause ? cause : new IOException(e.getCause());
+                }
+            }
+            throw new IOException("no data received for " + QUIET_SECONDS + " s");
+        }
+    }
+}

@@ -1,0 +1,65 @@
+package io.latchkey.cli.cluster;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.latchkey.cli.support.AdministratingCommand;
+import io.latchkey.cli.support.ApiClient;
+import io.latchkey.cli.support.ApiCommand;
+import io.latchkey.cli.support.CliFailure;
+import io.latchkey.cli.support.ExitCode;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+@Command(
+        name = "leader",
+        description = "Show the leader, or transfer leadership.",
+        synopsisSubcommandLabel = "[COMMAND]",
+        subcommands = LeaderCommand.Transfer.class,
+        footer = {
+            "  latchkey leader",
+            "  latchkey leader transfer             to the most up-to-date follower",
+            "  latchkey leader transfer --to 2"
+        })
+public final class LeaderCommand extends ApiCommand {
+    @Override
+    protected Answer answer() throws InterruptedException {
+        JsonNode answer = client().get("/cluster");
+        if (!asJson() && answer.path("leader").asInt(-1) < 0) {
+            throw new CliFailure(ExitCode.UNAVAILABLE, "the cluster currently has no leader");
+        }
+        return leading(ApiClient.object()
+                .put("leader", answer.path("leader").asInt())
+                .put("epoch", answer.path("epoch").asLong()));
+    }
+
+    private static Answer leading(JsonNode answer) {
+        return new Answer(
+                answer,
+                "server " + answer.path("leader").asText() + " is the leader, epoch "
+                        + answer.path("epoch").asText());
+    }
+
+    @Command(
+            name = "transfer",
+            description = {
+                "Transfer leadership to an up-to-date voting member.%nWaits until the new leader is serving. No"
+                        + " election is needed and no request fails."
+            },
+            footer = {
+                "  latchkey leader transfer             to the most up-to-date follower",
+                "  latchkey leader transfer --to 2"
+            })
+    static final class Transfer extends AdministratingCommand {
+        @Option(
+                names = "--to",
+                paramLabel = "ID",
+                description = "ID of the new leader. Default: the most up-to-date follower.")
+        private @Nullable Integer to;
+
+        @Override
+        protected Answer answer() throws InterruptedException {
+            return leading(send("POST", "/cluster/leader", to == null ? Map.of() : Map.of("serverId", to)));
+        }
+    }
+}

@@ -1,0 +1,207 @@
+package io.latchkey.cli.cluster;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.latchkey.cli.support.AdministratingCommand;
+import io.latchkey.cli.support.ApiClient;
+import io.latchkey.cli.support.ApiCommand;
+import io.latchkey.cli.support.CliFailure;
+import io.latchkey.cli.support.ExitCode;
+import io.latchkey.cli.support.Table;
+import io.latchkey.server.membership.ServerEntry;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "members",
+        description = "List, add or remove cluster members.%nMembership changes do not interrupt service.",
+        synopsisSubcommandLabel = "[COMMAND]",
+        subcommands = {
+            MembersCommand.AddMembers.class,
+            MembersCommand.RemoveMembers.class,
+            MembersCommand.SetMembers.class
+        },
+        footer = {
+            "  latchkey members",
+            "  latchkey members add 4=d.example:2888  start server 4 first",
+            "  latchkey members add 5=e.example:2888 --observer",
+            "  latchkey members remove 2",
+            "  latchkey members set 1=a.example:2888 3=c.example:2888 4=d.example:2888",
+            "",
+            "Until the first membership change, the members are those in peers.servers."
+        })
+public final class MembersCommand extends ApiCommand {
+    private static final String PATH = "/cluster/members";
+    private static final Map<String, String> KINDS = Map.of("VOTER", "voter", "OBSERVER", "observer");
+
+    @Override
+    protected Answer answer() throws InterruptedException {
+        return told(client().get(PATH));
+    }
+
+    private static Answer told(JsonNode answer) {
+        List<String> lines = new ArrayList<>(Table.of(
+                        "SERVER=serverId, KIND, WEIGHT, ROLE, STATE, ACKNOWLEDGED=ackedZxid, ADDRESS, CLIENTS")
+                .with("KIND", member -> KINDS.getOrDefault(member.path("kind").asText(), "not a member"))
+                .with("ROLE", StatusCommand::role)
+                .rows(answer.path("members"))
+                .lines());
+        if (answer.path("changing").asBoolean()) {
+            lines.add("a membership change is in progress");
+        }
+        return new Answer(answer, lines);
+    }
+
+    @Command(
+            name = "add",
+            description = {
+                "Add members, or change their address, kind or weight.%nStart a new server first, listing it and the existing members in peers.servers. It becomes a voter once it has caught up."
+            },
+            footer = {
+                "  latchkey members add 4=d.example:2888",
+                "  latchkey members add 4=d.example:2888 5=e.example:2888  add two atomically",
+                "  latchkey members add 6=f.example:2888 --observer        add a non-voting member",
+                "  latchkey members add 1=a.example:2888 --weight 2"
+            })
+    static final class AddMembers extends MembersChange {
+        @Parameters(paramLabel = "ID=HOST:PORT", arity = "1..*", description = "Server ID and peer address.")
+        private List<String> servers = List.of();
+
+        @Option(names = "--observer", description = "Add the servers as non-voting observers.")
+        private boolean observer;
+
+        @Option(names = "--weight", paramLabel = "N", description = "Voting weight of each server. Default: 1.")
+        private int weight = -1;
+
+        @Option(
+                names = "--clients",
+                paramLabel = "[HOST:]PORT",
+                description = "Client address to advertise. Valid only for a single server.")
+        private String clients = "";
+
+        @Override
+        protected Answer answer() throws InterruptedException {
+            if (!clients.isEmpty() && servers.size() > 1) {
+                throw misused("--clients applies to a single server; add the servers one at a time");
+            }
+            String more = (observer ? " observer" : "")
+                    + (weight >= 0 ? " weight=" + weight : "")
+                    + (clients.isEmpty() ? "" : " clients=" + clients);
+            return change("POST", "add", servers.stream().map(s -> s + more).toList());
+        }
+    }
+
+    @Command(
+            name = "remove",
+            description = {
+                "Remove members from the cluster.%nThe servers can be shut down when the command returns. If one of"
+                        + " them is the leader, it transfers leadership first."
+            },
+            footer = {
+                "  latchkey members remove 2",
+                "  latchkey members remove 4 5 --api localhost:8081      send the request to a remaining member"
+            })
+    static final class RemoveMembers extends AdministratingCommand {
+        @Parameters(paramLabel = "ID", arity = "1..*", description = "Server ID.")
+        private List<Integer> ids = List.of();
+
+        @Override
+        protected Answer answer() throws InterruptedException {
+            JsonNode seen = ask(PATH);
+            requireMembers(seen);
+            // unless others have changed the members since
+            String version = "\"" + seen.path("version").asInt() + "\"";
+            return told(send("POST", PATH, Map.of("If-Match", version), Map.of("remove", ids)));
+        }
+
+        /**
+         * Refuses ids that are no members. Otherwise, somebody with a typing error could believe that a server may be
+         * switched off.
+         */
+        private void requireMembers(JsonNode seen) {
+            SortedSet<Integer> members = seen.path("members")
+                    .valueStream()
+                    .filter(member -> !member.path("kind").asText().equals("NONE"))
+                    .map(member -> member.path("serverId").asInt())
+                    .collect(Collectors.toCollection(TreeSet::new));
+            for (int id : ids) {
+                if (!members.contains(id)) {
+                    throw new CliFailure("server " + id + " is not a member; nothing was changed. Members: " + members);
+                }
+            }
+        }
+    }
+
+    @Command(
+            name = "set",
+            description = {"Replace the member list atomically.%nNew voters must be running and up to date."},
+            footer = {
+                "  latchkey members set 1=a.example:2888 2=b.example:2888 4=d.example:2888",
+                "  latchkey members set 1=a.example:2888 \"4=d.example:2888 observer\""
+            })
+    static final class SetMembers extends MembersChange {
+        @Parameters(
+                paramLabel = "ID=HOST:PORT",
+                arity = "1..*",
+                description =
+                        "All members, in the format of peers.servers. Each can be followed by observer, weight=N or"
+                                + " clients=[HOST:]PORT, separated by spaces.")
+        private List<String> servers = List.of();
+
+        @Override
+        protected Answer answer() throws InterruptedException {
+            if (servers.stream().anyMatch(server -> server.matches(".*,\\s*\\d+=.*"))) {
+                throw misused("separate the servers with spaces, not commas");
+            }
+            return change("PUT", "members", servers);
+        }
+    }
+
+    /** Adds servers, or replaces all. */
+    private abstract static class MembersChange extends AdministratingCommand {
+        private static final Pattern SERVER = Pattern.compile("(\\d{1,3})=(.+)");
+
+        /**
+         * Sends servers. The answer comes when the change is done.
+         *
+         * @param servers {@code ID=HOST:PORT}, and everything that may follow this in {@code peers.servers}
+         */
+        final Answer change(String method, String field, List<String> servers) throws InterruptedException {
+            return told(send(
+                    method,
+                    PATH,
+                    Map.of(field, servers.stream().map(MembersChange::member).toList())));
+        }
+
+        private static ObjectNode member(String text) {
+            Matcher server = SERVER.matcher(text.strip());
+            if (!server.matches()) {
+                throw wrong(text, "a server must have the form ID=HOST:PORT, such as 4=d.example:2888");
+            }
+            try {
+                ServerEntry entry = ServerEntry.parse(server.group(2));
+                return ApiClient.object()
+                        .put("serverId", Integer.parseInt(server.group(1)))
+                        .put("address", entry.peers() + ":" + entry.address().electionPort())
+                        .put("kind", entry.observer() ? "OBSERVER" : "VOTER")
+                        .put("weight", entry.weight())
+                        .put("clients", entry.address().clients());
+            } catch (IllegalArgumentException e) {
+                throw wrong(text, String.valueOf(e.getMessage()));
+            }
+        }
+
+        private static CliFailure wrong(String text, String why) {
+            return new CliFailure(ExitCode.USAGE, "'" + text + "': " + why);
+        }
+    }
+}

@@ -1,0 +1,153 @@
+package io.latchkey.cli.cluster;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.latchkey.cli.support.AdministratingCommand;
+import io.latchkey.cli.support.ApiCommand;
+import io.latchkey.cli.support.Table;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "memory",
+        description = "Show what uses the memory of a server; 'free' purges deleted keys and old versions.",
+        synopsisSubcommandLabel = "[COMMAND]",
+        subcommands = MemoryCommand.Free.class,
+        footer = {
+            "  latchkey memory",
+            "  latchkey memory free --dry-run",
+            "  latchkey memory free orders --old-versions"
+        })
+public final class MemoryCommand extends ApiCommand {
+    private static final int ROWS_MAX = 20;
+
+    @Override
+    protected Answer answer() throws InterruptedException {
+        JsonNode memory = client().get("/memory");
+        List<String> lines = new ArrayList<>();
+        lines.add("Data: " + usage(memory) + ". Namespaces use " + size(memory.path("namespaceBytes"))
+                + "; sessions, locks and ephemeral znodes use " + size(memory.path("sessionScopedBytes")) + ".");
+
+        Table namespaces =
+                new Table("NAMESPACE", "TOTAL", "CURRENT", "OLD VERSIONS", "DELETED", "DRAFTS", "GRAY", "OF LIMIT");
+        add(lines, namespaces, memory.path("namespaces"), each -> new String[] {
+            each.path("namespace").asText(),
+            size(each.path("bytes")),
+            size(each.path("currentBytes")),
+            size(each.path("oldVersionBytes")),
+            size(each.path("deletedBytes")),
+            size(each.path("draftBytes")),
+            size(each.path("grayBytes")),
+            each.path("percentOfLimit").asText() + "%"
+        });
+        add(lines, new Table("OTHER ZNODES", "TOTAL"), memory.path("znodes"), each ->
+                new String[] {each.path("path").asText(), size(each.path("bytes"))});
+        Table accounts =
+                new Table("SERVER " + memory.path("serverId").asText(), "IN USE", "LIMIT", "REJECTED", "PURPOSE");
+        add(lines, accounts, memory.path("accounts"), each -> new String[] {
+            each.path("account").asText(),
+            size(each.path("bytes")),
+            size(each.path("bytesMax")),
+            each.path("rejections").asText(),
+            each.path("purpose").asText()
+        });
+        return new Answer(memory, lines);
+    }
+
+    private static void add(List<String> lines, Table table, JsonNode entries, Function<JsonNode, String[]> row) {
+        if (entries.isEmpty()) {
+            return;
+        }
+        for (int i = 0; i < Math.min(ROWS_MAX, entries.size()); i++) {
+            table.row(row.apply(entries.get(i)));
+        }
+        lines.add("");
+        lines.addAll(table.lines());
+        if (entries.size() > ROWS_MAX) {
+            lines.add("(the " + ROWS_MAX + " largest; JSON output lists more)");
+        }
+    }
+
+    private static String usage(JsonNode memory) {
+        JsonNode used = memory.path("dataBytes");
+        JsonNode max = memory.path("dataBytesMax");
+        return size(used) + " of " + size(max) + " (" + used.asLong() * 100 / Math.max(1, max.asLong()) + "%)";
+    }
+
+    private static String size(JsonNode number) {
+        long bytes = number.asLong();
+        if (bytes < 1_000) {
+            return bytes + " B";
+        }
+        return bytes < 1_000_000 ? bytes / 1_000 + " KB" : String.format(Locale.ROOT, "%.1f MB", bytes / 1e6);
+    }
+
+    @Command(
+            name = "free",
+            description = {
+                "Free memory immediately by purging deleted keys and what deleted namespaces have left.",
+                "Purged keys and versions cannot be restored. Current values, drafts and gray releases are not changed."
+                        + " If the command is interrupted, run it again."
+            },
+            footer = {
+                "  latchkey memory free --dry-run               show how much would be freed",
+                "  latchkey memory free orders --old-versions   keep only the current values of one namespace"
+            })
+    static final class Free extends AdministratingCommand {
+        @Parameters(
+                paramLabel = "NAMESPACE",
+                arity = "0..1",
+                description = "Namespace to purge. Default: all namespaces.")
+        private @Nullable String namespace;
+
+        @Option(
+                names = "--old-versions",
+                description = "Also purge old versions of existing keys, and old release records.")
+        private boolean oldVersions;
+
+        @Mixin
+        private final Confirmation confirmation = new Confirmation();
+
+        @Override
+        protected Answer answer() throws InterruptedException {
+            JsonNode planned = free(true);
+            String what =
+                    size(planned.path("freedBytes")) + " of deleted keys" + (oldVersions ? " and old versions" : "")
+                            + " in " + (namespace == null ? "all namespaces" : "namespace " + namespace);
+            if (planned.path("freedBytes").asLong() == 0) {
+                return report(planned, "Nothing to purge.");
+            } else if (confirmation.dryRun()) {
+                return report(planned, "Would purge " + what + ". Purged data cannot be restored.");
+            }
+            confirmation.require(this, "permanently purge " + what + "? This cannot be undone.");
+            JsonNode done = free(false);
+            return report(done, "Freed " + size(done.path("freedBytes")) + ". Data: " + usage(done) + ".");
+        }
+
+        private JsonNode free(boolean dryRun) throws InterruptedException {
+            Map<String, Object> body = new HashMap<>(Map.of("oldVersions", oldVersions, "dryRun", dryRun));
+            if (namespace != null) {
+                body.put("namespace", namespace);
+            }
+            return send("POST", "/memory/free", body);
+        }
+
+        private Answer report(JsonNode result, String summary) {
+            JsonNode old = result.path("oldVersionBytes");
+            return new Answer(
+                    result,
+                    Table.printable(
+                            oldVersions || old.asLong() == 0
+                                    ? summary
+                                    : summary + " Add --old-versions to free " + size(old) + " of old versions."));
+        }
+    }
+}

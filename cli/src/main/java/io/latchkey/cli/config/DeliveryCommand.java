@@ -1,0 +1,211 @@
+package io.latchkey.cli.config;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.latchkey.cli.support.ApiClient;
+import io.latchkey.cli.support.ApiCommand;
+import io.latchkey.cli.support.KeyName;
+import io.latchkey.cli.support.Table;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "delivery",
+        description = "Show which instances have applied a change.",
+        footer = {
+            "  latchkey delivery orders",
+            "  latchkey delivery orders --watch   print updates until Ctrl-C",
+            "  latchkey delivery orders --zxid 4294967312   an earlier change; 'put -o json' prints the zxid",
+            "  latchkey put orders/pool.max 30 --wait 10s   publish and wait for all instances",
+            "",
+            "Only clients that acknowledge changes are listed. ZooKeeper clients and event streams do not."
+        })
+public final class DeliveryCommand extends ApiCommand {
+    private static final int LOOK_MS = 1_000;
+
+    @Parameters(paramLabel = "NAMESPACE", description = "Namespace name.")
+    private String namespace = "";
+
+    @Option(
+            names = "--zxid",
+            paramLabel = "ZXID",
+            description = "Transaction ID of the change. Default: the latest change.")
+    private long zxid;
+
+    @Option(names = "--watch", description = "Print updates until interrupted.")
+    private boolean watch;
+
+    /** What is shown already, so that the next report comes when there is something new. */
+    private String known = "";
+
+    @Override
+    protected Answer answer() throws InterruptedException {
+        Answer shown = report();
+        if (!watch) {
+            return shown;
+        }
+        print(shown);
+        while (true) {
+            Answer now = report();
+            if (!now.equals(shown)) {
+                shown = now;
+                forPeople().println();
+                print(now);
+                expectReader();
+            }
+        }
+    }
+
+    /** Requests a delivery report. The header keeps the server from counting unconfirmed clients as applied. */
+    static JsonNode fetch(ApiClient client, String path) throws InterruptedException {
+        return client.send("GET", path, Map.of("Latchkey-Delivery-States", "unconfirmed"), null);
+    }
+
+    /** Returns a warning for each key that connected applications have not read. */
+    static List<String> unreadWarnings(JsonNode report) {
+        Map<String, Integer> applications = new TreeMap<>();
+        int connected = 0;
+        for (JsonNode client : report.path("clients")) {
+            if (!client.path("state").asText().equals("offline")) {
+                connected++;
+                client.path("unread")
+                        .forEach(each -> applications.merge(
+                                each.path("key").asText() + ": "
+                                        + each.path("reason").asText(),
+                                1,
+                                Integer::sum));
+            }
+        }
+        String total = " of " + connected + (connected == 1 ? " instance)" : " instances)");
+        return applications.entrySet().stream()
+                .map(each -> Table.printable("WARNING: " + each.getKey() + " (" + each.getValue() + total))
+                .toList();
+    }
+
+    /** Asks for what comes after a report. */
+    static String next(JsonNode report, int waitMs) {
+        return "&known=" + report.path("revision").asText() + "&waitMs=" + waitMs;
+    }
+
+    private Answer report() throws InterruptedException {
+        String path = KeyName.parsePrefix(namespace).ofNamespace();
+        JsonNode report = fetch(client(), path + "/delivery?" + (zxid == 0 ? "" : "zxid=" + zxid) + known);
+        known = next(report, LOOK_MS);
+        if (asJson()) {
+            return new Answer(report, List.of());
+        }
+        List<String> lines = lines(report);
+        JsonNode gray = client().get(path + "/gray");
+        if (!gray.path("gray").isEmpty()) {
+            lines.add("gray releases:");
+            lines.addAll(GrayCommand.ListGray.lines(gray));
+        }
+        return new Answer(null, lines);
+    }
+
+    private static List<String> lines(JsonNode report) {
+        String keys = report.path("keys")
+                .valueStream()
+                .map(key -> key.path("key").asText() + " version "
+                        + key.path("version").asText())
+                .collect(Collectors.joining(", "));
+        List<String> lines = new ArrayList<>();
+        lines.add(Table.printable(
+                keys.isEmpty()
+                        ? "no changes yet"
+                        : keys + ", " + Table.time(report.path("timeMs")) + " by "
+                                + report.path("author").asText()));
+        lines.add(report.path("applied").asText() + " applied, "
+                + report.path("pending").asText() + " pending, "
+                + report.path("refused").asText() + " refused, "
+                + report.path("offline").asText() + " offline"
+                + some(report, "unconfirmed", " unconfirmed")
+                + some(report, "gray", " with a gray value")
+                + some(report, "overridden", " overridden")
+                + some(report, "restart", " pending restart")
+                + latency(report.path("latencyMicros")));
+        if (!report.path("clients").isEmpty()) {
+            lines.addAll(Table.of("APPLICATION, INSTANCE, ADDRESS, SERVER, LABELS, STATE")
+                    .with("LABELS", client -> labels(client, ","))
+                    .with("STATE", client -> why(client) + gray(client))
+                    .rows(report.path("clients"))
+                    .lines());
+            lines.addAll(unreadWarnings(report));
+            addOthers(report, lines);
+        }
+        return lines;
+    }
+
+    /** The labels of clients, as they are or as a gray release wants them. */
+    static String labels(JsonNode of, String between) {
+        return of.path("labels").properties().stream()
+                .map(label -> label.getKey() + "=" + label.getValue().asText())
+                .collect(Collectors.joining(between));
+    }
+
+    /** What earlier changes have left behind, so that nobody takes it for settled. */
+    private static void addOthers(JsonNode report, List<String> lines) {
+        Map<String, List<String>> clients = new TreeMap<>();
+        for (JsonNode client : report.path("clients")) {
+            for (JsonNode each : client.path("others")) {
+                String what =
+                        each.path("key").asText() + " " + each.path("reason").asText();
+                clients.computeIfAbsent(what, unknown -> new ArrayList<>())
+                        .add(client.path("instance").asText());
+            }
+        }
+        if (!clients.isEmpty()) {
+            lines.add("other keys whose published value is not in effect:");
+            clients.forEach((what, names) -> lines.add(Table.printable("  " + what + ": " + String.join(", ", names))));
+        }
+    }
+
+    private static String some(JsonNode report, String state, String words) {
+        int count = report.path(state).asInt();
+        return count == 0 ? "" : ", " + count + words;
+    }
+
+    /** Which gray releases give the client other values, of these keys or others. */
+    private static String gray(JsonNode client) {
+        String numbers = Table.joined(client.path("gray")).replace(", ", " and ");
+        return numbers.isEmpty() || !client.path("grayValues").isEmpty() ? "" : ", gray " + numbers;
+    }
+
+    private static String latency(JsonNode micros) {
+        return micros.path("max").asLong() == 0
+                ? ""
+                : "; 50% within " + millis(micros.path("p50")) + ", 99% within " + millis(micros.path("p99"));
+    }
+
+    private static String millis(JsonNode micros) {
+        return Math.max(1, micros.asLong() / 1_000) + " ms";
+    }
+
+    /** Who a client is, for people. */
+    static String name(JsonNode client) {
+        String application = client.path("application").asText();
+        String instance = client.path("instance").asText();
+        return Table.printable(application.equals(instance) ? instance : application + " (" + instance + ")");
+    }
+
+    /** The state of a client, with the reason if it is not what one wants. */
+    static String why(JsonNode client) {
+        List<String> reasons = new ArrayList<>();
+        client.path("refused")
+                .forEach(each -> reasons.add(
+                        each.path("key").asText() + " " + each.path("reason").asText()));
+        client.path("unconfirmed")
+                .forEach(each -> reasons.add(
+                        each.path("key").asText() + ": " + each.path("reason").asText()));
+        client.path("grayValues")
+                .forEach(each -> reasons.add(each.path("key").asText() + " has a different value from gray release "
+                        + each.path("release").asText()));
+        String state = client.path("state").asText();
+        return reasons.isEmpty() ? state : Table.printable(state + ": " + String.join("; ", reasons));
+    }
+}

@@ -1,0 +1,121 @@
+package io.latchkey.cli.config;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.latchkey.cli.support.ApiClient;
+import io.latchkey.cli.support.CliFailure;
+import io.latchkey.cli.support.DurationText;
+import io.latchkey.cli.support.ExitCode;
+import io.latchkey.cli.support.KeyName;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The {@code --wait} and {@code --strict} options: waits until applications have applied a published change. */
+final class DeliveryWait {
+    /** Long-poll timeout, short enough that the command does not overrun {@code --wait}. */
+    private static final int POLL_MS = 200;
+
+    private static final int LISTED_MAX = 10;
+    private static final String APPLIED = "applied";
+    private static final String UNCONFIRMED = "unconfirmed";
+    private static final String OFFLINE = "offline";
+
+    /** A client that disconnected this recently may be reconnecting to another server. */
+    private static final long RECONNECT_MS = 30_000;
+
+    @Option(
+            names = "--wait",
+            paramLabel = "TIME",
+            converter = DurationText.class,
+            description =
+                    "Wait up to TIME, for example 10s, until every connected instance has applied the change. Otherwise"
+                            + " list the instances and exit with " + ExitCode.FAILED
+                            + ". An unconfirmed change succeeds with a warning.")
+    private @Nullable Duration timeout;
+
+    @Option(
+            names = "--strict",
+            description = "With --wait: also exit with " + ExitCode.FAILED
+                    + " if the change is still unconfirmed after TIME.")
+    private boolean strict;
+
+    boolean isStrictWithoutWait() {
+        return strict && timeout == null;
+    }
+
+    /**
+     * Returns immediately if {@code --wait} was not given.
+     *
+     * @param what describes the change, for example {@code version 5}
+     * @throws CliFailure listing the applications that have not applied the change
+     */
+    void await(ApiClient client, KeyName name, String zxid, String what, Consumer<String> print, Consumer<String> warn)
+            throws InterruptedException {
+        if (timeout == null) {
+            return;
+        }
+        long start = System.nanoTime();
+        String path = name.ofNamespace() + "/delivery?zxid=" + zxid;
+        JsonNode report = DeliveryCommand.fetch(client, path);
+        if (strict && !report.has(UNCONFIRMED)) {
+            throw new CliFailure("the change was published, but --strict cannot verify it: this server does not report"
+                    + " unconfirmed changes; upgrade the server or omit --strict");
+        }
+        long waitedMs = 0;
+        while (isInProgress(report, waitedMs) && waitedMs < timeout.toMillis()) {
+            report = DeliveryCommand.fetch(client, path + DeliveryCommand.next(report, POLL_MS));
+            waitedMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
+        }
+        DeliveryCommand.unreadWarnings(report).forEach(warn);
+        int offline = report.path(OFFLINE).asInt();
+        int connected = report.path("clients").size() - offline;
+        int all = connected == 0 ? offline : connected;
+        int unconfirmed = strict ? 0 : report.path(UNCONFIRMED).asInt();
+        int done = report.path(APPLIED).asInt() + unconfirmed;
+        String result = all == 0
+                ? "no instance is subscribed to " + name
+                : done + " of " + all + (all == 1 ? " instance has " : " instances have ") + what
+                        + (unconfirmed == 0 ? "" : " (" + unconfirmed + " unconfirmed)");
+        if (done < all) {
+            throw new CliFailure(result + ": " + String.join("; ", clients(report, state -> !state.equals(APPLIED))));
+        }
+        clients(report, UNCONFIRMED::equals).forEach(line -> warn.accept("WARNING: " + line));
+        print.accept(
+                offline == 0
+                        ? result
+                        : result + "; not connected: " + String.join("; ", clients(report, OFFLINE::equals)));
+    }
+
+    /** An application may confirm a change asynchronously, so {@code --strict} keeps waiting for that. */
+    private boolean isInProgress(JsonNode report, long waitedMs) {
+        if (report.path("pending").asInt() > 0
+                || (strict && report.path(UNCONFIRMED).asInt() > 0)) {
+            return true;
+        }
+        long nowMs = report.path("timeMs").asLong() + waitedMs;
+        return report.path("clients")
+                .valueStream()
+                .anyMatch(client -> client.path("state").asText().equals(OFFLINE)
+                        && client.path("sinceMs").asLong() + RECONNECT_MS > nowMs);
+    }
+
+    private static List<String> clients(JsonNode report, Predicate<String> ofState) {
+        List<String> lines = new ArrayList<>();
+        for (JsonNode client : report.path("clients")) {
+            if (ofState.test(client.path("state").asText())) {
+                lines.add(DeliveryCommand.name(client) + ": " + DeliveryCommand.why(client));
+            }
+        }
+        if (lines.size() > LISTED_MAX) {
+            int more = lines.size() - LISTED_MAX;
+            lines.subList(LISTED_MAX, lines.size()).clear();
+            lines.add("and " + more + " more; see 'latchkey delivery'");
+        }
+        return lines;
+    }
+}

@@ -1,0 +1,241 @@
+package io.latchkey.cli.config;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.latchkey.cli.support.ApiClient;
+import io.latchkey.cli.support.ApiCommand;
+import io.latchkey.cli.support.ClientCommand.CommandGroup;
+import io.latchkey.cli.support.KeyName;
+import io.latchkey.cli.support.Table;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "drafts",
+        description = {
+            "Propose, review and publish drafts.",
+            "Instances do not receive a draft until it is published. If the namespace requires reviews, a user"
+                    + " other than the author must approve it first."
+        },
+        subcommands = {
+            DraftsCommand.SaveDraft.class,
+            DraftsCommand.ListDrafts.class,
+            DraftsCommand.DiffDrafts.class,
+            DraftsCommand.ApproveDrafts.class,
+            DraftsCommand.PublishDrafts.class,
+            DraftsCommand.DiscardDrafts.class
+        },
+        footer = {
+            "  latchkey drafts save orders/pool.max 40 -m 'larger pool'",
+            "  latchkey drafts list orders",
+            "  latchkey drafts diff orders",
+            "  latchkey drafts approve orders pool.max=1   approve version 1 of the draft",
+            "  latchkey drafts publish orders -m 'Black Friday'"
+        })
+public final class DraftsCommand extends CommandGroup {
+    @Command(
+            name = "save",
+            description = "Save a draft value or a draft deletion.%nReplacing a draft clears its approvals.",
+            footer = {
+                "  latchkey drafts save orders/pool.max 40 -m 'larger pool'",
+                "  latchkey drafts save orders/app.yaml -f app.yaml",
+                "  latchkey drafts save orders/old --delete",
+                "  latchkey drafts save orders/pool.max 50 --if-version 1  only if the draft is at version 1",
+                "  latchkey drafts save orders/pool.max 50 --percent 10    publish it as a gray release"
+            })
+    static final class SaveDraft extends ApiCommand {
+        @Mixin
+        private final NewValue value = new NewValue();
+
+        @Mixin
+        private final Signature signature = new Signature();
+
+        @Mixin
+        private final GrayCommand.AudienceOptions first = new GrayCommand.AudienceOptions();
+
+        @Override
+        protected Answer answer() throws InterruptedException {
+            KeyName name = value.key();
+            byte[] bytes = value.read(context().stdin());
+            Map<String, String> headers = new TreeMap<>(signature.headers());
+            headers.put("Content-Type", "application/octet-stream");
+            String path = name.in("drafts") + query(bytes == null);
+            JsonNode answer = client().send("PUT", path, headers, bytes == null ? new byte[0] : bytes);
+            CheckOption.tell(answer, this::say);
+            String needs = ListDrafts.needs(answer);
+            return new Answer(
+                    answer,
+                    name + " draft " + answer.path("version").asText() + (needs.isEmpty() ? "" : "; it " + needs)
+                            + "; publish it with: latchkey drafts publish " + name.namespace() + " " + name.key());
+        }
+
+        private String query(boolean deletion) {
+            String audience = first.areGiven() ? first.addTo(ApiClient.object()).toString() : "";
+            String query =
+                    (deletion ? "&deletion" : "") + (audience.isEmpty() ? "" : "&first=" + KeyName.encode(audience));
+            return query.replaceFirst("&", "?");
+        }
+    }
+
+    @Command(name = "list", description = "List the drafts of a namespace.", footer = "  latchkey drafts list orders")
+    static final class ListDrafts extends ApiCommand {
+        @Parameters(paramLabel = "NAMESPACE", description = "Namespace name.")
+        private String namespace = "";
+
+        @Override
+        protected Answer answer() throws InterruptedException {
+            JsonNode answer = client().get(KeyName.parsePrefix(namespace).ofNamespace() + "/drafts");
+            Table table = Table.of("KEY, DRAFT=version, KIND, TIME=timeMs, AUTHOR, COMMENT, GRAY RULE, STATE")
+                    .with("GRAY RULE", draft -> GrayCommand.ListGray.audience(draft.path("first")))
+                    .with("STATE", ListDrafts::state);
+            return new Answer(answer, table.rows(answer.path("drafts")));
+        }
+
+        private static String state(JsonNode draft) {
+            if (draft.path("outdated").asBoolean()) {
+                return "outdated";
+            }
+            return draft.path("approvedBy").isNull()
+                    ? needs(draft)
+                    : "approved by " + draft.path("approvedBy").asText();
+        }
+
+        /** Whose approval a draft needs because a program wrote it; empty for all others. */
+        static String needs(JsonNode draft) {
+            int missing = draft.path("approvalsMissing").asInt();
+            return missing == 0 || !draft.path("byProgram").asBoolean()
+                    ? ""
+                    : "needs " + (missing > 1 ? "two approvals" : "one more approval")
+                            + " because a service account saved it";
+        }
+    }
+
+    @Command(
+            name = "diff",
+            description = "Compare drafts with the published values.",
+            footer = {"  latchkey drafts diff orders            all drafts", "  latchkey drafts diff orders pool.max"})
+    static final class DiffDrafts extends ApiCommand {
+        @Parameters(index = "0", paramLabel = "NAMESPACE", description = "Namespace name.")
+        private String namespace = "";
+
+        @Parameters(index = "1..*", paramLabel = "KEY", description = "Keys to compare. Default: all drafts.")
+        private List<String> keys = List.of();
+
+        @Override
+        protected Answer answer() throws InterruptedException {
+            KeyName name = KeyName.parsePrefix(namespace);
+            ObjectNode all = ApiClient.object();
+            ArrayNode drafts = all.putArray("drafts");
+            for (String key :
+                    Table.texts(client().get(name.ofNamespace() + "/drafts").path("drafts"), "key")) {
+                if (keys.isEmpty() || keys.contains(key)) {
+                    drafts.add(client().get(new KeyName(name.namespace(), key).in("drafts")));
+                }
+            }
+            return new Answer(
+                    all,
+                    drafts.valueStream()
+                            .flatMap(draft -> difference(draft).stream())
+                            .toList());
+        }
+
+        private static List<String> difference(JsonNode draft) {
+            String key = draft.path("key").asText();
+            return Values.diff(
+                    key + " version " + draft.path("live").asText(),
+                    draft.path("before"),
+                    key + " draft " + draft.path("version").asText(),
+                    draft.path("after"));
+        }
+    }
+
+    @Command(
+            name = "approve",
+            description = "Approve specific versions of other users' drafts.",
+            footer = {"  latchkey drafts diff orders", "  latchkey drafts approve orders pool.max=1 app.yaml=3"})
+    static final class ApproveDrafts extends ApiCommand {
+        @Parameters(index = "0", paramLabel = "NAMESPACE", description = "Namespace name.")
+        private String namespace = "";
+
+        @Parameters(
+                index = "1..*",
+                arity = "1..*",
+                paramLabel = "KEY=N",
+                description = "A key and the draft version that you reviewed.")
+        private List<String> seen = List.of();
+
+        @Override
+        protected Answer answer() throws InterruptedException {
+            List<Map<String, Object>> drafts = new ArrayList<>();
+            for (String one : seen) {
+                int equals = one.lastIndexOf('=');
+                if (equals < 1 || !one.substring(equals + 1).matches("\\d{1,9}")) {
+                    throw misused(
+                            "'" + one + "' must have the form KEY=N, where N is the draft version that you reviewed");
+                }
+                int version = Integer.parseInt(one.substring(equals + 1));
+                drafts.add(Map.of("key", one.substring(0, equals), "version", version));
+            }
+            String path = KeyName.parsePrefix(namespace).ofNamespace() + "/approvals";
+            JsonNode answer = client().sendJson("POST", path, Map.of("drafts", drafts));
+            String next = answer.path("missing").asText("publish with: latchkey drafts publish " + namespace);
+            return new Answer(answer, "approved " + String.join(", ", seen) + "; " + next);
+        }
+    }
+
+    @Command(
+            name = "publish",
+            description = {
+                "Publish drafts atomically as one release.",
+                "Drafts with a gray rule start a gray release instead; 'latchkey gray promote' publishes it to all"
+                        + " instances."
+            },
+            footer = {
+                "  latchkey drafts publish orders -m 'Black Friday'  all drafts",
+                "  latchkey drafts publish orders pool.max app.yaml"
+            })
+    static final class PublishDrafts extends ApiCommand {
+        @Mixin
+        private final Signature.ReleaseSignature signature = new Signature.ReleaseSignature();
+
+        @Mixin
+        private final CheckOption check = new CheckOption();
+
+        @Parameters(index = "0", paramLabel = "NAMESPACE", description = "Namespace name.")
+        private String namespace = "";
+
+        @Parameters(index = "1..*", paramLabel = "KEY", description = "Keys to publish. Default: all drafts.")
+        private List<String> keys = List.of();
+
+        @Override
+        protected Answer answer() throws InterruptedException {
+            ObjectNode body = signature.body();
+            body.set("drafts", ApiClient.JSON.valueToTree(keys.isEmpty() ? true : keys));
+            JsonNode answer = KeysRequest.publish(client(), KeyName.parsePrefix(namespace), body, check);
+            CheckOption.tell(answer, this::say);
+            return new Answer(answer, KeysRequest.outcome(answer));
+        }
+    }
+
+    @Command(
+            name = "discard",
+            description = "Discard a draft. The published value is not affected.",
+            footer = "  latchkey drafts discard orders/pool.max")
+    static final class DiscardDrafts extends ApiCommand {
+        @Parameters(paramLabel = "KEY", description = "NAMESPACE/KEY")
+        private String key = "";
+
+        @Override
+        protected Answer answer() throws InterruptedException {
+            KeyName name = KeyName.parse(key);
+            client().send("DELETE", name.in("drafts"), Map.of(), null);
+            return new Answer(null, name + " draft discarded");
+        }
+    }
+}

@@ -1,0 +1,45 @@
+package io.latchkey.cli.config;
+
+import io.latchkey.cli.support.CliFailure;
+import io.latchkey.cli.support.ClientCommand;
+import io.latchkey.cli.support.ExitCode;
+import io.latchkey.client.AesCipher;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/**
+ * {@code latchkey encrypt}. It asks no server. The value is never an argument, since others on the machine see these.
+ */
+@Command(
+        name = "encrypt",
+        description = "Encrypt a secret value read from standard input.",
+        footer = {
+            "  openssl rand -base64 32 > orders.key     generate an encryption key",
+            "  latchkey encrypt --key-file orders.key < password | latchkey put orders/db.password",
+            "",
+            "Applications need the same key to decrypt the value; see latchkey.cipher.key-file in"
+                    + " docs/use/spring.md."
+        })
+public final class EncryptCommand extends ClientCommand {
+    @Option(
+            names = "--key-file",
+            required = true,
+            paramLabel = "FILE",
+            description = "File containing a Base64 encryption key. If it has several lines, the first is used.")
+    private Path keyFile = Path.of("");
+
+    @Override
+    protected int run() {
+        AesCipher cipher;
+        try {
+            cipher = AesCipher.of(keyFile);
+        } catch (IllegalArgumentException e) {
+            throw new CliFailure(e.getMessage());
+        }
+        String text = new String(NewValue.read(null, null, context().stdin()), StandardCharsets.UTF_8);
+        out().println(cipher.encrypt(text.replaceFirst("\\R\\z", ""))); // a line end behind the value does not count
+        return ExitCode.OK;
+    }
+}

@@ -1,0 +1,304 @@
+package io.latchkey.cli.config;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.latchkey.cli.support.ApiClient;
+import io.latchkey.cli.support.ApiCommand;
+import io.latchkey.cli.support.CliFailure;
+import io.latchkey.cli.support.ClientCommand.CommandGroup;
+import io.latchkey.cli.support.ExitCode;
+import io.latchkey.cli.support.KeyName;
+import io.latchkey.cli.support.Table;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "gray",
+        description = "Manage gray (canary) releases.",
+        subcommands = {
+            GrayCommand.StartGray.class,
+            GrayCommand.ListGray.class,
+            GrayCommand.WidenGray.class,
+            GrayCommand.Promote.class,
+            GrayCommand.Abort.class
+        },
+        footer = {
+            "  latchkey gray start orders/pool.max 40 --percent 10 -m 'larger pool'",
+            "  latchkey gray list orders              show the delivery status",
+            "  latchkey gray widen orders 1 --percent 50",
+            "  latchkey gray promote orders 1         publish to all instances",
+            "  latchkey gray abort orders 1           revert to the published value"
+        })
+public final class GrayCommand extends CommandGroup {
+    @Command(
+            name = "start",
+            description = "Publish a value, or a deletion, to selected instances only.",
+            footer = {
+                "  latchkey gray start orders/pool.max 40 --percent 10 --dry-run  list the matching instances",
+                "  latchkey gray start orders/pool.max 40 --label zone=a -m 'larger pool'",
+                "  latchkey gray start orders/app.yaml -f app.yaml --address 10.1.0.7"
+            })
+    static final class StartGray extends ApiCommand {
+        @Mixin
+        private final NewValue value = new NewValue();
+
+        @Mixin
+        private final AudienceOptions audience = new AudienceOptions();
+
+        @Mixin
+        private final Signature.ReleaseSignature signature = new Signature.ReleaseSignature();
+
+        @Mixin
+        private final CheckOption check = new CheckOption();
+
+        @Option(
+                names = "--priority",
+                paramLabel = "N",
+                description = "If an instance matches several gray releases of a key, the highest priority wins.")
+        private int priority;
+
+        @Option(names = "--dry-run", description = "Only list the connected instances that match.")
+        private boolean dryRun;
+
+        @Override
+        protected Answer answer() throws InterruptedException {
+            KeyName name = value.key();
+            ObjectNode body = signature.body().put("priority", priority).put("dryRun", dryRun);
+            audience.addTo(body);
+            KeysRequest request = new KeysRequest(KeyName.parsePrefix(name.namespace()));
+            byte[] bytes = value.read(context().stdin());
+            if (bytes == null) {
+                request.delete(name.key());
+            } else {
+                request.put(name.key(), bytes);
+            }
+            JsonNode answer = request.sendGray(client(), body, check);
+            CheckOption.tell(answer, this::say);
+            int count = answer.path("clients").size();
+            String clients = count + (count == 1 ? " instance " : " instances ");
+            if (dryRun) {
+                List<String> lines = new ArrayList<>(List.of(clients + "would receive it:"));
+                answer.path("clients").forEach(client -> lines.add("  " + DeliveryCommand.name(client)));
+                return new Answer(answer, lines);
+            }
+            String number = answer.path("number").asText();
+            return new Answer(
+                    answer,
+                    name.namespace() + " gray release " + number + ": " + clients
+                            + (count == 1 ? "receives it" : "receive it")
+                            + "; publish it to all instances with: latchkey gray promote " + name.namespace() + " "
+                            + number);
+        }
+    }
+
+    @Command(
+            name = "list",
+            description = "List active gray releases and their delivery status.",
+            footer = "  latchkey gray list orders")
+    static final class ListGray extends ApiCommand {
+        /** States that need no reason. */
+        private static final Set<String> COUNTED = Set.of("applied", "pending", "offline");
+
+        @Parameters(paramLabel = "NAMESPACE", description = "Namespace name.")
+        private String namespace = "";
+
+        @Override
+        protected Answer answer() throws InterruptedException {
+            JsonNode answer = client().get(KeyName.parsePrefix(namespace).ofNamespace() + "/gray");
+            return new Answer(answer, lines(answer));
+        }
+
+        /** What has become of each gray release. */
+        static List<String> lines(JsonNode answer) {
+            List<String> lines =
+                    new ArrayList<>(Table.of("NUMBER, KEYS, FOR, APPLIED, PENDING, REFUSED, OFFLINE, AUTHOR, COMMENT")
+                            .with("KEYS", release -> String.join(" ", Table.texts(release.path("keys"), "key")))
+                            .with("FOR", ListGray::audience)
+                            .rows(answer.path("gray"))
+                            .lines());
+            for (JsonNode release : answer.path("gray")) {
+                for (JsonNode client : release.path("clients")) {
+                    if (!COUNTED.contains(client.path("state").asText())) {
+                        lines.add(release.path("number").asText() + ": " + DeliveryCommand.name(client) + ": "
+                                + DeliveryCommand.why(client));
+                    }
+                }
+            }
+            return lines;
+        }
+
+        /** For whom it is, in a few words. */
+        static String audience(JsonNode release) {
+            Stream<String> parts = Stream.of(
+                    DeliveryCommand.labels(release, " "),
+                    Table.joined(release.path("addresses")).replace(",", ""),
+                    release.path("percent").asInt(100) < 100
+                            ? release.path("percent").asText() + "%"
+                            : "");
+            return parts.filter(part -> !part.isEmpty()).collect(Collectors.joining(" "));
+        }
+    }
+
+    @Command(
+            name = "widen",
+            description = "Change which instances receive a gray release.",
+            footer = "  latchkey gray widen orders 1 --percent 50")
+    static final class WidenGray extends ApiCommand {
+        @Mixin
+        private final AudienceOptions audience = new AudienceOptions();
+
+        @Parameters(index = "0", paramLabel = "NAMESPACE", description = "Namespace name.")
+        private String namespace = "";
+
+        @Parameters(index = "1", paramLabel = "NUMBER", description = "Gray release number; see 'latchkey gray list'.")
+        private int number;
+
+        @Override
+        protected Answer answer() throws InterruptedException {
+            String path = KeyName.parsePrefix(namespace).ofNamespace() + "/gray/" + number;
+            JsonNode answer = client().sendJson("PUT", path, audience.addTo(ApiClient.object()));
+            return new Answer(
+                    answer,
+                    namespace + " gray release " + number + ": "
+                            + answer.path("clients").size() + " instances now receive it");
+        }
+    }
+
+    /** Ends a gray release, in one way or the other. */
+    private abstract static class EndGray extends ApiCommand {
+        @Mixin
+        private final Signature.ReleaseSignature signature = new Signature.ReleaseSignature();
+
+        @Parameters(index = "0", paramLabel = "NAMESPACE", description = "Namespace name.")
+        private String namespace = "";
+
+        @Parameters(index = "1", paramLabel = "NUMBER", description = "Gray release number; see 'latchkey gray list'.")
+        private int number;
+
+        /**
+         * Returns the release that it has become; null if it was taken back.
+         *
+         * @param signed who ends it and why, as a body has it
+         */
+        abstract @Nullable JsonNode end(String path, ObjectNode signed) throws InterruptedException;
+
+        @Override
+        protected final Answer answer() throws InterruptedException {
+            JsonNode release = end(KeyName.parsePrefix(namespace).ofNamespace() + "/gray/" + number, signature.body());
+            String now = release == null
+                    ? "aborted; its instances revert to the published values"
+                    : "promoted to all instances; " + KeysRequest.outcome(release);
+            return new Answer(release, namespace + " gray release " + number + " " + now);
+        }
+    }
+
+    @Command(
+            name = "promote",
+            description = "Publish a gray release to all instances.",
+            footer = {
+                "  latchkey gray promote orders 1 -m 'canary is healthy'",
+                "  latchkey gray promote orders 1 --force      overwrite values published in the meantime",
+                "",
+                "To bypass the review in an emergency:",
+                "  latchkey gray promote orders 1 --override -m 'checkout is down'"
+            })
+    static final class Promote extends EndGray {
+        @Option(names = "--force", description = "Overwrite values that were published after the gray release started.")
+        private boolean force;
+
+        @Override
+        JsonNode end(String path, ObjectNode signed) throws InterruptedException {
+            if (force) {
+                signed.put("force", true);
+            }
+            try {
+                return client().sendJson("POST", path + "/promote", signed);
+            } catch (CliFailure e) {
+                if (e.exitCode() == ExitCode.CONFLICT && !asJson()) {
+                    compare(path);
+                }
+                throw e;
+            }
+        }
+
+        /** Shows what others have published since, beside what everybody would have. */
+        private void compare(String path) throws InterruptedException {
+            for (JsonNode change : client().get(path).path("changes")) {
+                JsonNode live = change.path("before");
+                if (change.path("outdated").asBoolean()) {
+                    String key = change.path("key").asText();
+                    String by = live.path("author").asText() + " "
+                            + live.path("comment").asText();
+                    Values.diff(
+                                    key + " version " + live.path("version").asText() + " by " + by.strip(),
+                                    live,
+                                    key + " gray release " + path.substring(path.lastIndexOf('/') + 1),
+                                    change.path("after"))
+                            .forEach(out()::println);
+                }
+            }
+        }
+    }
+
+    @Command(
+            name = "abort",
+            description = "Abort a gray release and revert to the published values.",
+            footer = "  latchkey gray abort orders 1")
+    static final class Abort extends EndGray {
+        @Override
+        @Nullable
+        JsonNode end(String path, ObjectNode signed) throws InterruptedException {
+            client().send("DELETE", path, Signature.headers(signed), null);
+            return null;
+        }
+    }
+
+    /** Who gets a gray release: those for whom all of these are true. */
+    static final class AudienceOptions {
+        private static final int ALL = 100;
+
+        @Option(
+                names = "--label",
+                paramLabel = "NAME=VALUE",
+                description = "Select instances with this label, as shown by 'latchkey delivery'.")
+        private Map<String, String> labels = Map.of();
+
+        @Option(
+                names = "--address",
+                paramLabel = "ADDRESS",
+                description = "Select instances at this IP address or in this CIDR range, such as 10.1.0.0/16.")
+        private List<String> addresses = List.of();
+
+        @Option(
+                names = "--percent",
+                paramLabel = "N",
+                description = "Select this percentage of instances. Raising it keeps the instances already selected.")
+        private int percent = ALL;
+
+        /** Whether somebody is chosen. */
+        boolean areGiven() {
+            return !labels.isEmpty() || !addresses.isEmpty() || percent != ALL;
+        }
+
+        ObjectNode addTo(ObjectNode body) {
+            if (!areGiven()) {
+                throw new CliFailure(
+                        ExitCode.USAGE,
+                        "select instances with --label, --address, or --percent below 100; to publish to all instances, use"
+                                + " 'latchkey put' or 'latchkey gray promote'");
+            }
+            body.set("labels", ApiClient.JSON.valueToTree(labels));
+            body.set("addresses", ApiClient.JSON.valueToTree(addresses));
+            return body.put("percent", percent);
+        }
+    }
+}

@@ -1,0 +1,97 @@
+package io.latchkey.cli.config;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.latchkey.cli.support.ApiCommand;
+import io.latchkey.cli.support.CliFailure;
+import io.latchkey.cli.support.ExitCode;
+import io.latchkey.cli.support.KeyName;
+import io.latchkey.cli.support.Table;
+import java.nio.file.Path;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "history",
+        description = "List, print or compare the versions of a key.",
+        footer = {
+            "  latchkey history orders/pool.max              list versions with author and comment",
+            "  latchkey history orders/app.yaml --version 3  print version 3",
+            "  latchkey history orders/app.yaml --diff 3 5   compare versions 3 and 5",
+            "  latchkey history tls/key.p12 --version 3 --file old.p12"
+        })
+public final class HistoryCommand extends ApiCommand {
+    @Parameters(paramLabel = "KEY", description = "NAMESPACE/KEY")
+    private String key = "";
+
+    @Option(names = "--version", paramLabel = "N", description = "Print the value of this version.")
+    private @Nullable Long version;
+
+    @Option(names = "--file", paramLabel = "FILE", description = "With --version: write the value to FILE.")
+    private @Nullable Path file;
+
+    @Option(names = "--diff", arity = "2", paramLabel = "N", description = "Compare two versions.")
+    private List<Long> compared = List.of();
+
+    @Override
+    protected String whereToLook() {
+        return version == null && compared.isEmpty() ? KeyName.WHERE_TO_LOOK : "; see latchkey history " + key;
+    }
+
+    @Override
+    protected Answer answer() throws InterruptedException {
+        KeyName name = KeyName.parse(key);
+        if (version != null && !compared.isEmpty()) {
+            throw misused("--version and --diff cannot be combined");
+        }
+        if (file != null && version == null) {
+            throw misused("--file requires --version N");
+        }
+        if (version != null) {
+            JsonNode revision = revision(name, version);
+            return asJson() && file == null ? new Answer(revision, List.of()) : value(revision);
+        } else if (!compared.isEmpty()) {
+            JsonNode before = revision(name, compared.get(0));
+            JsonNode after = revision(name, compared.get(1));
+            Values.diff(label(name, before), text(before), label(name, after), text(after))
+                    .forEach(out()::println);
+            return Answer.NONE;
+        }
+        JsonNode answer = client().get(name.in("history"));
+        return new Answer(
+                answer, Table.of("VERSION, KIND, TIME=timeMs, AUTHOR, COMMENT").rows(answer.path("revisions")));
+    }
+
+    private JsonNode revision(KeyName name, long version) throws InterruptedException {
+        return client().get(name.in("history") + "?version=" + version);
+    }
+
+    private Answer value(JsonNode revision) {
+        if (deleted(revision)) {
+            throw new CliFailure(
+                    ExitCode.NOT_FOUND, "version " + version + " of " + key + " is a deletion and has no value");
+        } else if (file == null) {
+            printText(text(revision));
+        } else {
+            Values.save(revision, file);
+        }
+        return Answer.NONE;
+    }
+
+    private static boolean deleted(JsonNode revision) {
+        return revision.path("value").isNull();
+    }
+
+    private String text(JsonNode revision) {
+        String number = revision.path("version").asText();
+        return deleted(revision)
+                ? ""
+                : Values.text(revision, key, "latchkey history " + key + " --version " + number + " --file FILE");
+    }
+
+    private static String label(KeyName name, JsonNode revision) {
+        return name + " version " + revision.path("version").asText();
+    }
+}

@@ -1,0 +1,140 @@
+package io.latchkey.cli.config;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.latchkey.cli.support.ApiClient;
+import io.latchkey.cli.support.ApiCommand.KeyCommand;
+import io.latchkey.cli.support.KeyName;
+import io.latchkey.cli.support.Table;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "namespace",
+        description =
+                "Show or change the settings of a namespace.%nSettings cover reviews, history retention and limits.",
+        footer = {
+            "  latchkey namespace orders",
+            "  latchkey namespace orders --review true          require approved drafts for every change",
+            "  latchkey namespace orders --color red",
+            "  latchkey namespace orders --revisions 20 --revision-days 90"
+        })
+public final class NamespaceCommand extends KeyCommand {
+    @Parameters(paramLabel = "NAMESPACE", description = "Namespace name.")
+    private String namespace = "";
+
+    @Option(names = "--description", paramLabel = "TEXT", description = "Description shown in the admin UI.")
+    private @Nullable String description;
+
+    @Option(
+            names = "--color",
+            paramLabel = "COLOR",
+            description = "Color in the admin UI: red, orange, yellow, green, blue, purple, or '' for none.")
+    private @Nullable String color;
+
+    @Option(
+            names = "--review",
+            arity = "1",
+            paramLabel = "true|false",
+            description = "Require approved drafts for every change. Disabling reviews requires two users.")
+    private @Nullable Boolean review;
+
+    @Option(
+            names = "--review-overlays",
+            arity = "1",
+            paramLabel = "true|false",
+            description =
+                    "Also require reviews for overlay namespaces such as NAMESPACE-prod, which Spring and Apollo clients"
+                            + " read too. Default when reviews are enabled: true.")
+    private @Nullable Boolean overlays;
+
+    @Option(
+            names = "--override",
+            description = "With --review false: disable reviews without a second user. Requires --comment.")
+    private boolean override;
+
+    @Option(
+            names = {"-m", "--comment"},
+            paramLabel = "TEXT",
+            description = "Why.")
+    private String comment = "";
+
+    @Option(names = "--releases", paramLabel = "N", description = "Number of releases to retain. 0: the default, 1000.")
+    private @Nullable Integer releases;
+
+    @Option(
+            names = "--release-days",
+            paramLabel = "N",
+            description = "Delete releases after this many days. 0: no age limit.")
+    private @Nullable Integer releaseDays;
+
+    @Option(
+            names = "--revisions",
+            paramLabel = "N",
+            description = "Number of versions to retain per key. 0: the default, 100.")
+    private @Nullable Integer revisions;
+
+    @Option(
+            names = "--revision-days",
+            paramLabel = "N",
+            description = "Delete a version this many days after it was replaced. 0: no age limit.")
+    private @Nullable Integer revisionDays;
+
+    @Option(names = "--nodes", paramLabel = "N", description = "Maximum number of keys and folders. 0: unlimited.")
+    private @Nullable Integer nodes;
+
+    @Option(
+            names = "--bytes",
+            paramLabel = "N",
+            description = "Maximum bytes of all values, including old versions, drafts and gray releases."
+                    + " 0: half of the cluster's data limit.")
+    private @Nullable Integer bytes;
+
+    @Option(
+            names = "--audit-reads",
+            arity = "1",
+            paramLabel = "true|false",
+            description = "Record reads of values in the audit log.")
+    private @Nullable Boolean auditReads;
+
+    @Override
+    protected Answer answer() throws InterruptedException {
+        String path = KeyName.parsePrefix(namespace).ofNamespace() + "/settings";
+        JsonNode settings = client().get(path);
+        ObjectNode wanted = settings.deepCopy();
+        set(wanted, "description", description);
+        set(wanted, "color", color);
+        set(wanted, "review", review);
+        set(wanted, "reviewOverlays", overlays);
+        set(wanted, "releases", releases);
+        set(wanted, "releaseDays", releaseDays);
+        set(wanted, "revisions", revisions);
+        set(wanted, "revisionDays", revisionDays);
+        set(wanted, "nodes", nodes);
+        set(wanted, "bytes", bytes);
+        set(wanted, "auditReads", auditReads);
+        if (!wanted.equals(settings)) {
+            if (override) {
+                wanted.put(Signature.ReleaseSignature.OVERRIDE, true).put("comment", comment);
+            }
+            settings = client().sendJson("PUT", path, wanted);
+            if (!settings.path("reviewEndAskedBy").asText().isEmpty()) {
+                say("reviews stay enabled until a second administrator of " + namespace
+                        + " requests the same change; to bypass this, add --override -m 'reason'");
+            }
+        }
+        Table table = new Table("SETTING", "VALUE");
+        settings.properties().stream()
+                .filter(each -> !each.getKey().equals("version")) // so that a change takes back nobody else's
+                .forEach(each -> table.row(each.getKey(), each.getValue().asText()));
+        return new Answer(settings, table);
+    }
+
+    private static void set(ObjectNode settings, String name, @Nullable Object value) {
+        if (value != null) {
+            settings.set(name, ApiClient.JSON.valueToTree(value));
+        }
+    }
+}

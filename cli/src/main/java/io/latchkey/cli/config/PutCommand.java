@@ -1,0 +1,186 @@
+package io.latchkey.cli.config;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.latchkey.cli.support.ApiCommand;
+import io.latchkey.cli.support.CliFailure;
+import io.latchkey.cli.support.ExitCode;
+import io.latchkey.cli.support.KeyName;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "put",
+        description = "Publish a value, or several files as one release.%nPrevious values stay in the history.",
+        footer = {
+            "  latchkey put orders/pool.max 30 -m 'Black Friday'",
+            "  latchkey put orders/limits.json --file limits.json",
+            "  latchkey put orders -f app.yaml -f limits.json  publish files as keys, atomically",
+            "  latchkey put jvm/flags -- -mx512m               a value that starts with -",
+            "  kubectl get cm app -o yaml | latchkey put orders/app.yaml",
+            "  latchkey put orders/pool.max 40 --wait 10s      wait until all instances have applied it",
+            "  latchkey put orders/pool.max 40 --if-version 3  only if the current version is 3",
+            "  latchkey put orders/pool.max 40 --if-version 0  only if the key does not exist"
+        })
+public final class PutCommand extends ApiCommand {
+    @Mixin
+    private final Signature signature = new Signature();
+
+    @Mixin
+    private final CheckOption check = new CheckOption();
+
+    @Mixin
+    private final DeliveryWait delivery = new DeliveryWait();
+
+    @Parameters(
+            index = "0",
+            paramLabel = "KEY",
+            description = "NAMESPACE/KEY. With several files, or with only a namespace, each file name becomes a key.")
+    private String key = "";
+
+    @Parameters(
+            index = "1",
+            arity = "0..1",
+            paramLabel = "VALUE",
+            description = "The value; '' is the empty value. Default: read from --file or standard input.")
+    private @Nullable String value;
+
+    @Option(
+            names = {"-f", "--file"},
+            paramLabel = "FILE",
+            description =
+                    "Read the value from FILE, or from standard input for -. Repeat to publish several files as one"
+                            + " release.")
+    private List<Path> files = List.of();
+
+    @Option(
+            names = "--override",
+            description = "Bypass review. Requires --comment and the administer permission on the namespace.")
+    private boolean override;
+
+    @Override
+    protected Answer answer() throws InterruptedException {
+        if (value != null && !files.isEmpty()) {
+            throw misused("VALUE and --file cannot be combined");
+        }
+        if (delivery.isStrictWithoutWait()) {
+            throw misused("--strict requires --wait");
+        }
+        if (files.size() > 1 || (!files.isEmpty() && isFolder())) {
+            return putAll();
+        }
+        Path file = files.isEmpty() ? null : files.get(0);
+        KeyName name = KeyName.parse(key);
+        if (override) {
+            return putPastReview(name, file);
+        }
+        byte[] bytes = bytes(file);
+        Map<String, String> headers = new TreeMap<>(signature.headers());
+        headers.putAll(check.headers());
+        headers.put("Content-Type", isText(bytes) ? "text/plain; charset=utf-8" : "application/octet-stream");
+        JsonNode answer = client().send("PUT", name.in("keys"), headers, bytes);
+        print(new Answer(answer, name + " version " + answer.path("version").asText()));
+        CheckOption.tell(answer, this::say);
+        String encoding = isText(bytes) ? null : encodingOf(bytes);
+        if (encoding != null) {
+            say("the value is not valid UTF-8, so applications cannot read it as text. If it is " + encoding
+                    + ", convert it with: iconv -f " + encoding + " -t UTF-8 " + (file == null ? "FILE" : file)
+                    + " | latchkey put " + name);
+        }
+        delivery.await(
+                client(),
+                name,
+                answer.path("zxid").asText(),
+                "version " + answer.path("version").asText(),
+                asJson() ? this::say : out()::println,
+                this::say);
+        return Answer.NONE;
+    }
+
+    /** Whether files are to be keys by their own names there. */
+    private boolean isFolder() {
+        return key.endsWith("/") || KeyName.parsePrefix(key).key().isEmpty();
+    }
+
+    private Answer putPastReview(KeyName name, @Nullable Path file) throws InterruptedException {
+        if (signature.ifVersion != null) {
+            throw misused("--override cannot be combined with --if-version");
+        }
+        KeysRequest release = new KeysRequest(new KeyName(name.namespace(), ""));
+        release.put(name.key(), bytes(file));
+        return send(release);
+    }
+
+    private Answer putAll() throws InterruptedException {
+        if (!isFolder()) {
+            throw misused("with several files, " + key + " must be a namespace or end with a slash");
+        } else if (signature.ifVersion != null) {
+            throw misused("--if-version applies only to a single key");
+        }
+        KeysRequest release = new KeysRequest(KeyName.parsePrefix(key));
+        for (Path one : files) {
+            release.put(one, bytes(one));
+        }
+        return send(release);
+    }
+
+    private Answer send(KeysRequest release) throws InterruptedException {
+        JsonNode answer = release.send(client(), signature.body(override), check);
+        CheckOption.tell(answer, this::say);
+        print(new Answer(answer, KeysRequest.outcome(answer)));
+        if (answer.path("changed").asInt() > 0) {
+            delivery.await(
+                    client(),
+                    KeyName.parsePrefix(key),
+                    answer.path("zxid").asText(),
+                    "the release",
+                    asJson() ? this::say : out()::println,
+                    this::say);
+        }
+        return Answer.NONE;
+    }
+
+    /** How to write what was probably meant: an empty value, or KEY=VALUE in one word. */
+    private String otherwise() {
+        String[] pair = key.split("=", 2);
+        return pair.length == 2
+                ? "To set " + pair[0] + ", run: latchkey put " + pair[0] + " " + pair[1]
+                : "To publish an empty value, run: latchkey put " + key + " ''";
+    }
+
+    private byte[] bytes(@Nullable Path file) {
+        byte[] read = NewValue.read(value, file, context().stdin());
+        boolean fromFile = file != null && !file.toString().equals("-");
+        if (value == null && read.length == 0 && !fromFile) {
+            // this happens in a job whose variable is not set, or behind a command that failed
+            throw new CliFailure(
+                    ExitCode.USAGE, "no value given and standard input is empty; nothing was changed. " + otherwise());
+        }
+        if (value == null) {
+            check.refuseStray(Map.of(fromFile ? String.valueOf(file) : "standard input", read));
+        }
+        return read;
+    }
+
+    /** What a text that is not UTF-8 is probably in; null for pictures, keys and archives, as their bytes show. */
+    private static @Nullable String encodingOf(byte[] bytes) {
+        int mark = bytes.length < 2 ? 0 : ((bytes[0] & 0xff) << 8) | (bytes[1] & 0xff);
+        if (mark == 0xfeff || mark == 0xfffe) {
+            return "UTF-16";
+        }
+        boolean control = IntStream.range(0, bytes.length)
+                .anyMatch(i -> bytes[i] >= 0 && Character.isISOControl(bytes[i]) && !Character.isWhitespace(bytes[i]));
+        return control ? null : "GBK";
+    }
+
+    private static boolean isText(byte[] bytes) {
+        return Values.text(bytes) != null; // otherwise these are bytes, which are a valid value
+    }
+}

@@ -1,0 +1,116 @@
+package io.latchkey.cli.config;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.latchkey.cli.support.ApiCommand;
+import io.latchkey.cli.support.ApiCommand.KeyCommand;
+import io.latchkey.cli.support.KeyName;
+import io.latchkey.cli.support.Table;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "releases",
+        description = "List the releases of a namespace, newest first.",
+        footer = {
+            "  latchkey releases orders            with author, comment and keys",
+            "  latchkey releases orders --limit 5",
+            "  latchkey release orders 12          show the changes of release 12"
+        })
+public final class ReleasesCommand extends KeyCommand {
+    private static final int KEYS_SHOWN = 3;
+
+    @Parameters(paramLabel = "NAMESPACE", description = "Namespace name.")
+    private String namespace = "";
+
+    @Option(
+            names = "--limit",
+            paramLabel = "N",
+            defaultValue = "20",
+            description = "Maximum number of releases. Default: 20.")
+    private int limit;
+
+    @Option(names = "--before", paramLabel = "N", description = "List only releases with a number below N.")
+    private int before = Integer.MAX_VALUE;
+
+    @Override
+    protected Answer answer() throws InterruptedException {
+        String path = KeyName.parsePrefix(namespace).ofNamespace() + "/releases?limit=" + limit + "&before=" + before;
+        JsonNode answer = client().get(path);
+        Table table = Table.of("RELEASE=number, KIND, TIME=timeMs, AUTHOR, COMMENT, KEYS")
+                .with("KEYS", ReleasesCommand::keys);
+        return new Answer(answer, table.rows(answer.path("releases")));
+    }
+
+    private static String keys(JsonNode release) {
+        List<String> names = Table.texts(release.path("changes"), "key");
+        names = names.subList(0, Math.min(KEYS_SHOWN, names.size()));
+        int more = release.path("changed").asInt() - names.size();
+        return String.join(", ", names) + (more > 0 ? " and " + more + " more" : "");
+    }
+
+    @Command(
+            name = "release",
+            description = "Show the changes of one release.",
+            footer = {
+                "  latchkey release orders 12                    a diff for each key",
+                "  latchkey release orders 12 -o json            with all values",
+                "  latchkey rollback orders --release 12         undo only this release"
+            })
+    public static final class OneRelease extends ApiCommand {
+        @Parameters(index = "0", paramLabel = "NAMESPACE", description = "Namespace name.")
+        private String namespace = "";
+
+        @Parameters(index = "1", paramLabel = "N", description = "Release number; see 'latchkey releases'.")
+        private int number;
+
+        @Override
+        protected String whereToLook() {
+            return "; see latchkey releases " + namespace;
+        }
+
+        @Override
+        protected Answer answer() throws InterruptedException {
+            KeyName name = KeyName.parsePrefix(namespace);
+            JsonNode release = client().get(name.ofNamespace() + "/releases/" + number);
+            String comment = release.path("comment").asText();
+            List<String> lines = new ArrayList<>();
+            lines.add(Table.printable(
+                    "release " + number + " of " + name.namespace() + ", " + Table.time(release.path("timeMs"))
+                            + ", by " + release.path("author").asText() + (comment.isEmpty() ? "" : ": " + comment)));
+            if (release.has("draftedBy")) {
+                String approvers = Table.joined(release.path("approvedBy"));
+                lines.add(Table.printable("drafted by " + Table.joined(release.path("draftedBy"))
+                        + (approvers.isEmpty() ? "" : ", approved by " + approvers)));
+            }
+            for (JsonNode change : release.path("changes")) {
+                String key = Table.printable(
+                        name.namespace() + "/" + change.path("key").asText());
+                lines.addAll(difference(key, change.path("before"), change.path("after")));
+            }
+            return new Answer(release, lines);
+        }
+
+        private static List<String> difference(String key, JsonNode before, JsonNode after) {
+            return !Values.binary(before)
+                            && !Values.binary(after)
+                            && before.path("kept").asBoolean()
+                            && after.path("kept").asBoolean()
+                    ? Values.diff(label(key, before), before, label(key, after), after)
+                    : List.of(key + ": " + told(before) + " -> " + told(after));
+        }
+
+        private static String label(String key, JsonNode value) {
+            return key + " version " + value.path("version").asText();
+        }
+
+        private static String told(JsonNode value) {
+            if (!value.path("kept").asBoolean()) {
+                return "version " + value.path("version").asText() + " (no longer retained)";
+            }
+            return value.path("value").isNull() ? "no value" : Values.bytes(value).length + " bytes";
+        }
+    }
+}

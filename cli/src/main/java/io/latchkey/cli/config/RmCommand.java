@@ -1,0 +1,154 @@
+package io.latchkey.cli.config;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.latchkey.cli.support.ApiClient;
+import io.latchkey.cli.support.ApiCommand.KeyCommand;
+import io.latchkey.cli.support.CliFailure;
+import io.latchkey.cli.support.ExitCode;
+import io.latchkey.cli.support.KeyName;
+import java.io.PrintWriter;
+import java.io.Writer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "rm",
+        description = "Delete a key, a key prefix or a namespace.%nThe history is retained, so 'latchkey rollback' can"
+                + " restore deleted keys.",
+        footer = {
+            "  latchkey rm orders/pool.max -m 'unused'",
+            "  latchkey rm orders/pool.max --if-version 3",
+            "  latchkey rm old-orders                          an empty namespace",
+            "  latchkey rm orders/db/ --recursive --dry-run    keys with this prefix",
+            "  latchkey rm orders/ --recursive                 all keys, but not the namespace or its settings",
+            "  latchkey rm orders --recursive                  keys, settings, drafts, gray releases"
+        })
+public final class RmCommand extends KeyCommand {
+    static final String WITH_SETTINGS = "?withSettings=true";
+
+    @Mixin
+    private final Signature signature = new Signature();
+
+    @Parameters(
+            paramLabel = "KEY",
+            description = "NAMESPACE/KEY or an empty NAMESPACE. With --recursive, any NAMESPACE or NAMESPACE/FOLDER/.")
+    private String key = "";
+
+    @Option(
+            names = {"-r", "--recursive"},
+            description = "Delete all keys under the prefix, or the whole namespace. Prompts for confirmation.")
+    private boolean recursive;
+
+    @Option(
+            names = "--override",
+            description =
+                    "With --recursive: bypass review. Requires --comment and the administer permission on the namespace.")
+    private boolean override;
+
+    @Option(names = PreflightReport.FLAG, description = PreflightReport.FLAG_HELP)
+    private boolean allowIrreversible;
+
+    @Mixin
+    private final Confirmation confirmation = new Confirmation();
+
+    @Override
+    protected Answer answer() throws InterruptedException {
+        boolean namespace = !key.endsWith("/") && KeyName.parsePrefix(key).key().isEmpty();
+        if (recursive) {
+            return all(KeyName.parsePrefix(key), namespace);
+        } else if (confirmation.dryRun() || override) {
+            throw misused((override ? "--override" : "--dry-run") + " requires --recursive; nothing was deleted");
+        } else if (namespace && signature.ifVersion != null) {
+            throw misused("--if-version applies only to a key, not to a namespace");
+        }
+        KeyName name = namespace ? KeyName.parsePrefix(key) : KeyName.parse(key);
+        String path = namespace ? name.ofNamespace() : name.in("keys");
+        return new Answer(client().send("DELETE", path, signature.headers(), null), name + " deleted");
+    }
+
+    private Answer all(KeyName name, boolean namespace) throws InterruptedException {
+        if (signature.ifVersion != null) {
+            throw misused("--if-version cannot be combined with --recursive");
+        }
+        ApiClient client = client();
+        ChangePlan plan = new ChangePlan(name, deletions(name, LiveValues.read(client, name, "")), 0);
+        int keys = plan.steps().size();
+        if (keys == 0 && !namespace) {
+            throw new CliFailure(ExitCode.NOT_FOUND, "no keys found under " + key + "; nothing was deleted");
+        }
+        String what = counted(keys, "key");
+        PreflightReport report = PreflightReport.NONE;
+        if (namespace) { // also tells whether it may be deleted, before its keys are
+            JsonNode more = client.send("DELETE", name.ofNamespace() + WITH_SETTINGS + "&dryRun=true", Map.of(), null);
+            what = "the namespace " + name + " with " + what + ", "
+                    + counted(more.path("drafts").asInt(), "draft") + ", "
+                    + counted(more.path("gray").asInt(), "gray release") + " and its settings";
+            if (more.path("replacesEarlier").asBoolean()) {
+                report = PreflightReport.irreversibleBecause(
+                        name
+                                + ": the retained settings, drafts and gray releases of an earlier namespace with this name are discarded");
+            }
+        } else {
+            what += " of " + key;
+        }
+        PlanRun run =
+                new PlanRun(confirmation.dryRun(), allowIrreversible, new CheckOption(), signature.body(override));
+        report = report.plus(run.preflight(client, List.of(plan)));
+        report.enforce(run.dryRun(), allowIrreversible, this::say);
+        if (!run.dryRun()) {
+            confirmation.require(this, (report.isReversible() ? "delete " : "irreversibly delete ") + what + "?");
+        }
+        return delete(client, run, plan, report, what, namespace);
+    }
+
+    static String counted(int number, String what) {
+        return number + " " + what + (number == 1 ? "" : "s");
+    }
+
+    private List<ChangePlan.Step> deletions(KeyName name, LiveValues live) {
+        List<ChangePlan.Step> steps = new ArrayList<>();
+        boolean folder = name.key().isEmpty() || name.key().endsWith("/");
+        live.byKey().forEach((rest, value) -> {
+            if (folder || rest.isEmpty() || rest.startsWith("/")) {
+                steps.add(new ChangePlan.Step(ChangePlan.Kind.DELETE, name.key() + rest, null, value));
+            }
+        });
+        return steps;
+    }
+
+    private Answer delete(
+            ApiClient client, PlanRun run, ChangePlan plan, PreflightReport report, String what, boolean namespace)
+            throws InterruptedException {
+        PrintWriter out = plan.steps().isEmpty() ? new PrintWriter(Writer.nullWriter()) : forPeople();
+        ObjectNode done = (ObjectNode)
+                run.perform(client, List.of(plan), report, out, this::say).get(0);
+        @Nullable String back = run.wayBack(done);
+        if (namespace && !run.dryRun()) {
+            try {
+                client.send("DELETE", plan.to().ofNamespace() + WITH_SETTINGS, signature.headers(), null);
+            } catch (CliFailure e) {
+                throw new CliFailure(
+                        e.exitCode(),
+                        e.getMessage() + (back == null ? "" : "; its keys were deleted. Restore them with: " + back));
+            }
+            back = (back == null
+                            ? "latchkey rollback " + KeyName.typed(plan.to().namespace())
+                            : back) + " --with-settings";
+        }
+        return new Answer(
+                done.put("takeBack", back),
+                run.dryRun()
+                        ? List.of("dry run: this would delete " + what)
+                        : List.of(
+                                "deleted " + what,
+                                (report.isReversible() ? "undo with: " : "an undo would be incomplete; to attempt it: ")
+                                        + back));
+    }
+}

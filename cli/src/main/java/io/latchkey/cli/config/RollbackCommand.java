@@ -1,0 +1,208 @@
+package io.latchkey.cli.config;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.latchkey.cli.support.ApiClient;
+import io.latchkey.cli.support.ApiCommand;
+import io.latchkey.cli.support.CliFailure;
+import io.latchkey.cli.support.ExitCode;
+import io.latchkey.cli.support.KeyName;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "rollback",
+        description = "Roll back a key, a release or a whole namespace.",
+        footer = {
+            "  latchkey rollback orders/pool.max 3 -m 'too many connections'",
+            "  latchkey rollback orders/pool.max 3 --if-version 5  only if the current version is 5",
+            "  latchkey rollback orders --release 12            undo release 12",
+            "  latchkey rollback orders --to-release 11         restore all keys as of release 11",
+            "  latchkey rollback orders --at 2026-11-27T18:30:00Z  restore all keys as of that time",
+            "  latchkey rollback orders --release 14 --with-settings  restore a deleted namespace"
+        })
+public final class RollbackCommand extends ApiCommand {
+    @Mixin
+    private final Signature signature = new Signature();
+
+    @Parameters(index = "0", paramLabel = "KEY", description = "NAMESPACE/KEY, or a NAMESPACE.")
+    private String key = "";
+
+    @Parameters(
+            index = "1",
+            arity = "0..1",
+            paramLabel = "VERSION",
+            description = "Version of the key to restore; see 'latchkey history'.")
+    private @Nullable Long version;
+
+    @Option(
+            names = "--release",
+            paramLabel = "N[,N...]",
+            split = ",",
+            hideParamSyntax = true,
+            description = "Undo the changes of these releases, in the given order.")
+    private @Nullable List<Integer> undone;
+
+    @Option(names = "--force", description = "With --release: also revert keys that have changed since.")
+    private boolean force;
+
+    @Option(names = "--to-release", paramLabel = "N", description = "Restore the whole namespace as of this release.")
+    private @Nullable Integer release;
+
+    @Option(names = "--at", paramLabel = "TIME", description = "Restore the whole namespace as of this time or zxid.")
+    private @Nullable String at;
+
+    @Option(
+            names = "--with-settings",
+            description = "First restore a deleted namespace with its settings, drafts and gray releases.")
+    private boolean withSettings;
+
+    @Option(
+            names = "--override",
+            description = "For a namespace: bypass review. Requires --comment and the administer permission.")
+    private boolean override;
+
+    @Option(
+            names = "--dry-run",
+            description = "For a namespace: check the rollback and report its size without changing anything.")
+    private boolean dryRun;
+
+    @Option(names = PreflightReport.FLAG, description = PreflightReport.FLAG_HELP)
+    private boolean allowIrreversible;
+
+    @Override
+    protected String whereToLook() {
+        return version == null ? "; see latchkey releases " + key : "; see latchkey history " + key;
+    }
+
+    @Override
+    protected Answer answer() throws InterruptedException {
+        long ways =
+                Stream.of(version, undone, release, at).filter(Objects::nonNull).count();
+        if (ways > 1 || (ways == 0 && !withSettings)) {
+            throw misused("specify exactly one of VERSION, --release, --to-release and --at");
+        }
+        if (version != null && dryRun) {
+            throw misused("--dry-run requires --release, --to-release or --at");
+        }
+        return version == null ? namespace() : key(version);
+    }
+
+    private Answer namespace() throws InterruptedException {
+        KeyName name = KeyName.parsePrefix(key);
+        if (!name.key().isEmpty() || signature.ifVersion != null) {
+            throw misused("--release, --to-release, --at and --with-settings apply only to a whole namespace: latchkey"
+                    + " rollback " + name.namespace());
+        }
+        ApiClient client = client();
+        String moment = release != null ? release.toString() : at;
+        List<Integer> releases = undone == null ? List.of() : undone;
+        PreflightReport report = preflight(client, name, moment, releases);
+        if (report != null) {
+            report.enforce(dryRun, allowIrreversible, this::say);
+        }
+        if (dryRun) {
+            return describe(name, report);
+        }
+        ArrayNode answers = ApiClient.JSON.createArrayNode();
+        if (withSettings) {
+            answers.add(client.send("PUT", name.ofNamespace() + RmCommand.WITH_SETTINGS, Map.of(), new byte[0]));
+            forPeople().println(name + ": restored its settings, drafts and gray releases");
+        }
+        ObjectNode body = signature.body(override);
+        if (report != null) { // older servers reject the field
+            body.put("split", true);
+        }
+        if (moment != null) {
+            rollBack(client, name.ofNamespace() + "/restore", body.put("at", moment), answers);
+        }
+        for (int number : releases) {
+            rollBack(client, name.ofNamespace() + "/releases/" + number + "/undo", body.put("force", force), answers);
+        }
+        return new Answer(answers.size() == 1 ? answers.get(0) : answers, List.of());
+    }
+
+    private @Nullable PreflightReport preflight(
+            ApiClient client, KeyName name, @Nullable String moment, List<Integer> releases)
+            throws InterruptedException {
+        ObjectNode body = signature.body(false);
+        if (moment != null) {
+            body.put("at", moment);
+        } else {
+            releases.forEach(body.put("force", force).putArray("undo")::add);
+        }
+        return PreflightReport.request(client, name, body);
+    }
+
+    private static Answer describe(KeyName name, @Nullable PreflightReport report) {
+        if (report == null) {
+            throw new CliFailure("the server is too old to support --dry-run for a rollback; nothing was changed");
+        }
+        ObjectNode json = ApiClient.object()
+                .put("namespace", name.namespace())
+                .put("changed", report.changed())
+                .put("releases", report.releases());
+        report.irreversible().forEach(json.putArray("irreversible")::add);
+        return new Answer(
+                json,
+                name + ": dry run; the rollback would change " + RmCommand.counted(report.changed(), "key") + " in "
+                        + RmCommand.counted(report.releases(), "release"));
+    }
+
+    /** Repeats the request until the server reports no more work, and prints each release immediately. */
+    private void rollBack(ApiClient client, String path, ObjectNode body, ArrayNode answers)
+            throws InterruptedException {
+        JsonNode answer;
+        do {
+            try {
+                answer = client.sendJson("POST", path, body);
+            } catch (CliFailure e) {
+                throw answers.isEmpty()
+                        ? e
+                        : new CliFailure(
+                                e.exitCode(),
+                                e.getMessage() + ". The rollback is incomplete; run the command again to resume");
+            }
+            answers.add(answer);
+            forPeople().println(KeysRequest.outcome(answer));
+        } while (answer.path("more").asBoolean());
+    }
+
+    private Answer key(long version) throws InterruptedException {
+        KeyName name = KeyName.parse(key);
+        if (version < 1) {
+            throw new CliFailure("VERSION must be at least 1, but is " + version + "; see latchkey history " + name);
+        }
+        @Nullable Long expected = signature.ifVersion;
+        JsonNode answer = client().sendJson(
+                        "POST",
+                        name.in("rollback"),
+                        Signature.conditions(expected != null ? expected : current(name)),
+                        signature.body(false).put("version", version));
+        return new Answer(
+                answer, name + " version " + answer.path("version").asText() + ", restored from version " + version);
+    }
+
+    /**
+     * The present version of the key, 0 if it is deleted. The change is made on condition of it, so that nobody else's
+     * change is overwritten.
+     */
+    private long current(KeyName name) throws InterruptedException {
+        try {
+            return client().get(name.in("keys")).path("version").asLong();
+        } catch (CliFailure e) {
+            if (e.exitCode() == ExitCode.NOT_FOUND) {
+                return 0;
+            }
+            throw e;
+        }
+    }
+}

@@ -1,0 +1,96 @@
+package io.latchkey.cli.config;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.latchkey.cli.support.ApiClient;
+import io.latchkey.cli.support.ApiCommand;
+import io.latchkey.cli.support.ChangeStream;
+import io.latchkey.cli.support.ChangeStream.EventParser.Event;
+import io.latchkey.cli.support.DurationText;
+import io.latchkey.cli.support.KeyName;
+import io.latchkey.cli.support.Table;
+import java.time.Duration;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "watch",
+        description = "Stream changes as they happen.%nRuns until interrupted, and resumes after a reconnect without"
+                + " missing changes.",
+        footer = {
+            "  latchkey watch orders",
+            "  latchkey watch orders/db/      keys with this prefix",
+            "  latchkey watch orders/pool.max --count 1 && systemctl reload orders",
+            "  latchkey watch orders -o json  one line per event; pass its id to --after"
+        })
+public final class WatchCommand extends ApiCommand {
+    @Parameters(paramLabel = "NAMESPACE[/PREFIX]", description = "Namespace or key prefix to watch.")
+    private String prefix = "";
+
+    @Option(names = "--count", paramLabel = "N", description = "Exit after N changes.")
+    private long count = Long.MAX_VALUE;
+
+    @Option(
+            names = "--timeout",
+            paramLabel = "TIME",
+            converter = DurationText.class,
+            description = "Maximum time to retry the initial connection, such as 60s. Default: try each server once.")
+    private Duration timeout = Duration.ZERO;
+
+    @Option(
+            names = "--after",
+            paramLabel = "ID",
+            description = "Resume after the event with this ID. Default: start now.")
+    private String after = "";
+
+    @Override
+    protected Answer answer() throws InterruptedException {
+        KeyName wanted = KeyName.parsePrefix(prefix);
+        if (count < 1) {
+            throw misused("--count must be positive, but is " + count);
+        }
+        ChangeStream stream = new ChangeStream(client(), wanted.ofNamespace() + "/events", this::say);
+        stream.resumeBehind(after);
+        stream.lookFor(timeout);
+        stream.whenConnected(() -> say("watching " + prefix + "; press Ctrl-C to stop"));
+        stream.follow(event -> take(wanted, event));
+        return Answer.NONE;
+    }
+
+    private boolean take(KeyName wanted, Event event) {
+        if (event.type().equals("resync")) {
+            say(ChangeStream.reason(event) + ": list the keys again");
+            return true;
+        }
+        JsonNode content = ChangeStream.content(event);
+        if (!content.path("key").asText().startsWith(wanted.key())) {
+            return true;
+        }
+        print(wanted.namespace(), event, content);
+        expectReader();
+        return --count > 0;
+    }
+
+    private void print(String namespace, Event event, JsonNode content) {
+        if (asJson()) {
+            ObjectNode line = ApiClient.object();
+            line.put("id", event.id());
+            line.put("type", event.type());
+            if (content instanceof ObjectNode fields) {
+                line.setAll(fields);
+            }
+            out().println(line);
+            return;
+        }
+        String comment = content.path("comment").asText("");
+        String version = event.type().equals("delete")
+                ? ""
+                : " version " + content.path("version").asText();
+        String text = Table.time(content.path("timeMs")) + " " + event.type() + " " + namespace + "/"
+                + content.path("key").asText() + version + " "
+                + content.path("author").asText("")
+                + (comment.isEmpty() ? "" : " \"" + comment + "\"");
+        out().println(Table.printable(text).strip());
+    }
+}

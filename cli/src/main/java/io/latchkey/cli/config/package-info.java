@@ -1,0 +1,5 @@
+/** Commands for configuration. */
+@NullMarked
+package io.latchkey.cli.config;
+
+import org.jspecify.annotations.NullMarked;

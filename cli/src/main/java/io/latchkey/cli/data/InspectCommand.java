@@ -1,0 +1,391 @@
+package io.latchkey.cli.data;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.latchkey.cli.support.ApiClient;
+import io.latchkey.cli.support.CliFailure;
+import io.latchkey.cli.support.ClientCommand.CommandGroup;
+import io.latchkey.cli.support.ExitCode;
+import io.latchkey.cli.support.PrintingCommand;
+import io.latchkey.cli.support.Table;
+import io.latchkey.server.backup.DataSet;
+import io.latchkey.server.backup.Difference;
+import io.latchkey.server.backup.TxnReport;
+import io.latchkey.server.backup.Verification;
+import io.latchkey.zab.core.Zxid;
+import io.latchkey.zab.storage.JournalReport;
+import io.latchkey.zab.storage.SegmentReport;
+import io.latchkey.zab.storage.SnapshotReport;
+import io.latchkey.zab.tree.DataTree;
+import io.latchkey.zab.tree.Txn.TxnRecord;
+import io.latchkey.zab.tree.TxnText;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "inspect",
+        description = {
+            "Inspect, verify or compare journals and snapshots offline.",
+            "Read-only, and takes no lock. Also works on quarantined data (damaged-<n>), on copies, and on the"
+                    + " directory of a running server, whose latest writes may be incomplete."
+        },
+        subcommands = {
+            InspectCommand.ListData.class,
+            InspectCommand.VerifyData.class,
+            InspectCommand.DiffData.class,
+            InspectCommand.ShowTransaction.class
+        },
+        footer = {
+            "  latchkey inspect list /var/lib/latchkey/data",
+            "  latchkey inspect verify /var/lib/latchkey/data/damaged-1",
+            "  latchkey inspect diff node-1/data node-2/data",
+            "  latchkey inspect show 3:1042 /var/lib/latchkey/data",
+            "",
+            "Exit codes: 0 success, valid or equal; 1 corrupt, different or no data; 2 usage error; 3"
+                    + " transaction not found."
+        })
+public final class InspectCommand extends CommandGroup {
+    @Command(
+            name = "list",
+            description = "List the journal segments and snapshots.",
+            footer = {
+                "  latchkey inspect list /var/lib/latchkey/data",
+                "  latchkey inspect list data --log-dir /journal -o json | jq .journal.last",
+                "",
+                "RECORDS is the number of records in a segment, and VALID the number that the next start retains."
+                        + " INTACT shows whether a snapshot passes its checksum.",
+                "",
+                "Exit codes: 0 success, 1 no data found, 2 usage error."
+            })
+    static final class ListData extends InspectingCommand {
+        @Parameters(paramLabel = "DIR", description = InspectingCommand.DIRECTORY)
+        private Path directory = Path.of("");
+
+        @Override
+        protected int run() throws IOException {
+            DataSet data = read(directory);
+            ObjectNode json = json(data);
+            Function<JsonNode, String> name =
+                    each -> Path.of(each.path("file").asText()).getFileName().toString();
+            List<String> lines = new ArrayList<>(Table.of("SEGMENT, RECORDS, VALID=counted, BYTES, AFTER, UP TO=last")
+                    .with("SEGMENT", name)
+                    .rows(json.path("segments"))
+                    .lines());
+            lines.add("");
+            lines.addAll(Table.of("SNAPSHOT, ZXID, BYTES, INTACT=sound")
+                    .with("SNAPSHOT", name)
+                    .with("INTACT", each -> each.path("problem").isNull() ? "yes" : "NO")
+                    .rows(json.path("snapshots"))
+                    .lines());
+            lines.add("");
+            JournalReport journal = data.journal();
+            lines.add("history: " + journal.log().size() + " transactions"
+                    + (journal.floor() == 0 ? " since the cluster was created" : " after " + zxid(journal.floor()))
+                    + (journal.log().isEmpty() ? "" : ", up to " + zxid(journal.last())));
+            lines.add("epochs: accepted " + journal.epochs().acceptedEpoch() + ", current "
+                    + journal.epochs().currentEpoch() + "; disk label " + label(journal));
+            Answer answer = new Answer(json, lines);
+            return print(journal.problem() == null || asJson() ? answer : answer.noting(journal.problem()));
+        }
+
+        private static String label(JournalReport journal) {
+            long disk = journal.epochs().disk();
+            return disk < 0
+                    ? "none yet"
+                    : disk == 0 ? "0 (a voting member since the cluster was created)" : Long.toString(disk);
+        }
+
+        private static ObjectNode json(DataSet data) {
+            ArrayNode segments = ApiClient.JSON.createArrayNode();
+            for (SegmentReport s : data.journal().segments()) {
+                segments.add(ApiClient.object()
+                        .put("file", s.file().toString())
+                        .put("records", s.records())
+                        .put("counted", s.counted())
+                        .put("bytes", s.bytes())
+                        .put("after", zxid(s.base()))
+                        .put("last", zxid(s.last()))
+                        .put("problem", s.problem()));
+            }
+            ArrayNode snapshots = ApiClient.JSON.createArrayNode();
+            for (SnapshotReport s : data.snapshots()) {
+                snapshots.add(ApiClient.object()
+                        .put("file", s.file().toString())
+                        .put("zxid", zxid(s.zxid()))
+                        .put("bytes", s.bytes())
+                        .put("problem", s.problem()));
+            }
+            JournalReport journal = data.journal();
+            ObjectNode all = ApiClient.object();
+            all.putObject("journal")
+                    .put("transactions", journal.log().size())
+                    .put("floor", zxid(journal.floor()))
+                    .put("last", zxid(journal.last()))
+                    .put("acceptedEpoch", journal.epochs().acceptedEpoch())
+                    .put("currentEpoch", journal.epochs().currentEpoch())
+                    .put("disk", journal.epochs().disk())
+                    .put("problem", journal.problem());
+            all.set("segments", segments);
+            all.set("snapshots", snapshots);
+            return all;
+        }
+    }
+
+    @Command(
+            name = "verify",
+            description = "Verify checksums, digests and the consistency of snapshots and journal.",
+            footer = {
+                "  latchkey inspect verify /var/lib/latchkey/data",
+                "  latchkey inspect verify backup/data && echo valid",
+                "",
+                "Exit codes: 0 no corruption, 1 corruption or no data found, 2 usage error."
+            })
+    static final class VerifyData extends InspectingCommand {
+        @Parameters(paramLabel = "DIR", description = InspectingCommand.DIRECTORY)
+        private Path directory = Path.of("");
+
+        @Override
+        protected int run() throws IOException {
+            Verification found = Verification.of(read(directory));
+            boolean sound = found.problems().isEmpty();
+            DataTree tree = found.tree();
+            ObjectNode json = ApiClient.object().put("sound", sound).put("replayed", found.replayed());
+            found.problems().forEach(json.putArray("problems")::add);
+            if (tree != null) {
+                json.put("zxid", zxid(tree.zxid())).put("digest", Long.toHexString(tree.digest()));
+            }
+            List<String> lines = new ArrayList<>(
+                    found.problems().stream().map(Table::printable).toList());
+            lines.add((sound ? "OK: no corruption found; " : "CORRUPT: ") + found.replayed() + " transactions replayed"
+                    + (tree == null
+                            ? ", and no initial tree was found"
+                            : ", up to " + (tree.zxid() == 0 ? "an empty tree" : zxid(tree.zxid())) + ", "
+                                    + tree.nodeCount() + " znodes, digest " + Long.toHexString(tree.digest())));
+            return print(new Answer(json, lines).with(sound ? ExitCode.OK : ExitCode.FAILED));
+        }
+    }
+
+    @Command(
+            name = "diff",
+            description = {
+                "Find the first transaction in which two servers differ.%nAlso reports snapshots with the same zxid"
+                        + " but different content.",
+                "Additional transactions at the end of one journal are not a difference, because the other server"
+                        + " may lag. Uncommitted transactions can differ until a leader is elected."
+            },
+            footer = {
+                "  latchkey inspect diff node-1/data node-2/data",
+                "  latchkey inspect diff /var/lib/latchkey/data /var/lib/latchkey/data/damaged-1",
+                "",
+                "Exit codes: 0 no difference, 1 difference found, 2 usage error."
+            })
+    static final class DiffData extends InspectingCommand {
+        @Parameters(index = "0", paramLabel = "DIR1", description = "Data directory of the first server.")
+        private Path left = Path.of("");
+
+        @Parameters(index = "1", paramLabel = "DIR2", description = "Data directory of the second server.")
+        private Path right = Path.of("");
+
+        @Override
+        protected int run() throws IOException {
+            if (logDir() != null) {
+                throw misused(
+                        "--log-dir is not supported by diff; copy each server's journal and snapshots into one directory and"
+                                + " compare those");
+            }
+            DataSet one = read(left);
+            DataSet two = read(right);
+            Difference difference = Difference.between(one, two);
+            if (asJson()) {
+                printJson(json(one, two, difference));
+            } else {
+                print(one, two, difference);
+            }
+            return difference.first() == null ? ExitCode.OK : ExitCode.FAILED;
+        }
+
+        private void print(DataSet one, DataSet two, Difference difference) {
+            warnIfShortened(one);
+            warnIfShortened(two);
+            Difference.Finding first = difference.first();
+            if (first != null) {
+                out().println("the journals diverge at " + zxid(first.zxid()) + ":");
+                out().println("  " + one.directory() + " has " + Table.printable(first.left()));
+                out().println("  " + two.directory() + " has " + Table.printable(first.right()));
+            } else if (difference.compared() == 0) {
+                out().println("no difference, but no common transactions either: " + extent(one) + ", " + extent(two));
+            } else {
+                out().println("no difference: " + difference.compared() + " transactions are identical, up to "
+                        + zxid(difference.upTo()) + "; " + extent(one) + ", " + extent(two));
+            }
+        }
+
+        private void warnIfShortened(DataSet data) {
+            if (data.journal().problem() != null) {
+                say("compared only up to an error in " + data.directory() + ": "
+                        + data.journal().problem());
+            }
+        }
+
+        private static String extent(DataSet data) {
+            String last = zxid(data.journal().last());
+            return data.directory() + " " + (last.isEmpty() ? "has no transactions" : "ends at " + last);
+        }
+
+        private static ObjectNode json(DataSet one, DataSet two, Difference difference) {
+            ObjectNode json = ApiClient.object()
+                    .put("compared", difference.compared())
+                    .put("after", zxid(difference.after()))
+                    .put("upTo", zxid(difference.upTo()))
+                    .put("lastOfFirst", zxid(one.journal().last()))
+                    .put("lastOfSecond", zxid(two.journal().last()));
+            Difference.Finding first = difference.first();
+            if (first == null) {
+                json.putNull("difference");
+            } else {
+                json.putObject("difference")
+                        .put("zxid", zxid(first.zxid()))
+                        .put("first", first.left())
+                        .put("second", first.right());
+            }
+            return json;
+        }
+    }
+
+    @Command(
+            name = "show",
+            description = "Show the location, content and origin of a transaction.",
+            footer = {
+                "  latchkey inspect show 3:1042 /var/lib/latchkey/data       epoch 3, counter 1042",
+                "  latchkey inspect show 0x300000412 /var/lib/latchkey/data  in ZooKeeper's notation",
+                "",
+                "Exit codes: 0 success, 2 usage error, 3 transaction not found."
+            })
+    static final class ShowTransaction extends InspectingCommand {
+        private static final Pattern PAIR = Pattern.compile("(\\d{1,10}):(\\d{1,10})");
+        private static final Pattern HEX = Pattern.compile("0x([0-9a-fA-F]{1,16})");
+
+        @Parameters(
+                index = "0",
+                paramLabel = "ZXID",
+                description = "Transaction ID, as epoch:counter or as 0x and hexadecimal digits.")
+        private String zxid = "";
+
+        @Parameters(index = "1", paramLabel = "DIR", description = InspectingCommand.DIRECTORY)
+        private Path directory = Path.of("");
+
+        @Override
+        protected int run() throws IOException {
+            long wanted = parse();
+            List<TxnReport> found = TxnReport.find(directory, logDir(), wanted);
+            if (found.isEmpty()) {
+                throw new CliFailure(
+                        ExitCode.NOT_FOUND,
+                        "transaction " + Zxid.toString(wanted) + " not found in the journal in " + directory
+                                + "; see 'latchkey inspect list'");
+            }
+            if (asJson()) {
+                ArrayNode all = ApiClient.JSON.createArrayNode();
+                found.forEach(report -> all.add(json(report)));
+                printJson(all);
+            } else {
+                found.forEach(this::print);
+            }
+            return ExitCode.OK;
+        }
+
+        private long parse() {
+            Matcher pair = PAIR.matcher(zxid);
+            Matcher hex = HEX.matcher(zxid);
+            if (hex.matches()) {
+                return Long.parseUnsignedLong(hex.group(1), 16);
+            }
+            if (pair.matches()) {
+                long epoch = Long.parseLong(pair.group(1));
+                long counter = Long.parseLong(pair.group(2));
+                if (Math.max(epoch, counter) > Zxid.COUNTER_MAX) {
+                    throw misused("invalid zxid '" + zxid + "'; epoch and counter must not exceed " + Zxid.COUNTER_MAX);
+                }
+                return Zxid.of(epoch, counter);
+            }
+            throw misused("invalid zxid '" + zxid + "'; expected a form such as 3:1042 or 0x300000412");
+        }
+
+        private void print(TxnReport report) {
+            out().println(Zxid.toString(report.zxid()) + " (0x" + Long.toHexString(report.zxid()) + "), "
+                    + report.bytes() + " bytes, "
+                    + (report.inHistory() ? "in the history" : "NOT in the history: truncated or replaced"));
+            out().println("  record " + report.position().ordinal() + " of "
+                    + report.position().file() + ", up to offset "
+                    + report.position().endOffset());
+            TxnRecord txn = report.txn();
+            if (txn == null) {
+                out().println("  cannot be decoded");
+            } else {
+                out().println("  " + Table.printable(TxnText.of(txn.txn())));
+                out().println("  by server " + txn.originServer() + ", session 0x" + Long.toHexString(txn.sessionId())
+                        + ", at " + Instant.ofEpochMilli(txn.timeMs()) + ", digest " + Long.toHexString(txn.digest()));
+            }
+            if (report.config() != null) {
+                out().println("  configuration: " + report.config());
+            }
+        }
+
+        private static ObjectNode json(TxnReport report) {
+            ObjectNode json = ApiClient.object()
+                    .put("zxid", zxid(report.zxid()))
+                    .put("bytes", report.bytes())
+                    .put("inHistory", report.inHistory())
+                    .put("file", report.position().file().toString())
+                    .put("record", report.position().ordinal())
+                    .put("endOffset", report.position().endOffset());
+            TxnRecord txn = report.txn();
+            if (txn != null) {
+                json.put("what", TxnText.of(txn.txn()))
+                        .put("originServer", txn.originServer())
+                        .put("session", "0x" + Long.toHexString(txn.sessionId()))
+                        .put("timeMs", txn.timeMs())
+                        .put("digest", Long.toHexString(txn.digest()));
+            }
+            if (report.config() != null) {
+                json.put("config", report.config().toString());
+            }
+            return json;
+        }
+    }
+
+    /** A command that looks at data files. */
+    private abstract static class InspectingCommand extends PrintingCommand {
+        static final String DIRECTORY = "A server's data directory, or a quarantine directory (damaged-<n>) inside it.";
+
+        @Option(names = "--log-dir", paramLabel = "DIR", description = "Journal directory, if data.logDir is set.")
+        private @Nullable Path logDir;
+
+        final @Nullable Path logDir() {
+            return logDir;
+        }
+
+        final DataSet read(Path directory) throws IOException {
+            DataSet data = DataSet.read(directory, logDir);
+            if (data.user() != null) {
+                say(data.directory() + " is in use by process " + data.user() + "; its latest changes may be missing");
+            }
+            return data;
+        }
+
+        static String zxid(long zxid) {
+            return zxid == Zxid.NONE ? "" : Zxid.toString(zxid);
+        }
+    }
+}

@@ -1,0 +1,288 @@
+package io.latchkey.cli.data;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.latchkey.cli.config.ChangePlan;
+import io.latchkey.cli.config.KeysRequest;
+import io.latchkey.cli.config.LiveValues;
+import io.latchkey.cli.config.PlanRun;
+import io.latchkey.cli.config.PlanRun.PlanOptions;
+import io.latchkey.cli.config.Values;
+import io.latchkey.cli.support.ApiClient;
+import io.latchkey.cli.support.CliFailure;
+import io.latchkey.cli.support.ExitCode;
+import io.latchkey.cli.support.KeyName;
+import io.latchkey.cli.support.PrintingCommand;
+import io.latchkey.cli.support.Table;
+import io.latchkey.server.backup.BackupRestore;
+import io.latchkey.server.backup.BackupSource;
+import io.latchkey.server.config.ConfigKey;
+import io.latchkey.server.config.ConfigTree;
+import io.latchkey.server.config.KeyIndex;
+import io.latchkey.zab.tree.NodeKind;
+import io.latchkey.zab.tree.ZNode;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "restore",
+        sortOptions = false,
+        description = {
+            "Restore a data directory, or selected keys, from a backup.",
+            "To restore a cluster, stop all servers, restore the same file with the same options on each, then"
+                    + " start them. Do not start any server empty, because two empty servers could outvote the third. The"
+                    + " files get the owner of the data directory.",
+            "Sessions and locks are not restored, so clients receive a session expiry. The members are taken"
+                    + " from peers.servers. With --only, the cluster keeps running and only the selected keys change."
+        },
+        footer = {
+            "  latchkey restore latchkey.backup                     into the local service's data directory",
+            "  latchkey restore latchkey.backup --replace           replace its existing data",
+            "  latchkey restore latchkey.backup --data-dir DIR",
+            "  latchkey restore latchkey.backup --only orders/pool.max --dry-run",
+            "  latchkey restore latchkey.backup --only orders/db/   the keys under a prefix",
+            "  latchkey restore latchkey.backup --only orders --prune",
+            "  age -d -i KEY latchkey.age | latchkey restore -      from an encrypted backup",
+            "",
+            ExitCode.HELP
+        })
+public final class RestoreCommand extends PrintingCommand {
+    private static final Set<String> OF_DIRECTORY =
+            Set.of("--data-dir", "--data-log-dir", "--config", "--replace", "--revoke-tokens", "--epoch");
+
+    @Parameters(
+            paramLabel = "FILE",
+            description = "A file from 'latchkey backup', or a server's snapshot-* file. '-' reads standard input.")
+    private Path file = Path.of("");
+
+    @Mixin
+    private final ServerDataOptions data = new ServerDataOptions();
+
+    @Option(names = "--replace", description = "Move existing data to a directory named damaged-<n>.")
+    private boolean replace;
+
+    @Option(
+            names = "--revoke-tokens",
+            description =
+                    "Revoke all access tokens in the backup, so that tokens revoked since then do not become valid"
+                            + " again. Applications need new tokens.")
+    private boolean revokeTokens;
+
+    @Option(
+            names = "--epoch",
+            paramLabel = "N",
+            description =
+                    "Initial epoch. Required when the same backup is restored a second time; with --replace, the error"
+                            + " message gives the value. For an empty directory, add 65536 to the epoch of the first restore.")
+    private @Nullable Long epoch;
+
+    @Mixin
+    private final BackupKeys keys = new BackupKeys();
+
+    @Override
+    protected int run() throws InterruptedException {
+        requireOneKind();
+        BackupSource backup = file.toString().equals("-")
+                ? new BackupSource.OfStream(context().stdin(), "standard input")
+                : new BackupSource.OfFile(file);
+        if (keys.wanted()) {
+            return print(new Answer(keys.publish(backup, forPeople(), this::say), List.of()));
+        }
+        ServerDataOptions.Place to = data.find(context());
+        try {
+            BackupRestore.Outcome done = new BackupRestore(this::say)
+                    .run(backup, to.dataDir(), to.logDir(), new BackupRestore.Options(epoch, replace, revokeTokens));
+            tell(done, to);
+            return ExitCode.OK;
+        } catch (IOException e) {
+            throw new CliFailure(e.getMessage());
+        }
+    }
+
+    /** Who mixes them up would change a running cluster, or a server's files, without wanting to. */
+    private void requireOneKind() {
+        for (OptionSpec given : spec().commandLine().getParseResult().matchedOptions()) {
+            boolean ofDirectory = OF_DIRECTORY.contains(given.longestName());
+            if (keys.wanted() && ofDirectory) {
+                throw misused(given.longestName()
+                        + " applies to the data directory of a stopped server and cannot be combined with --only");
+            } else if (!keys.wanted() && !ofDirectory) {
+                throw misused(given.longestName()
+                        + " requires --only NAMESPACE/KEY; without --only, this command restores the data directory of a"
+                        + " stopped server");
+            }
+        }
+    }
+
+    private void tell(BackupRestore.Outcome done, ServerDataOptions.Place to) {
+        if (done.aside() != null) {
+            out().println("moved the previous data to " + done.aside());
+        }
+        out().printf(
+                        "restored %,d znodes as of transaction 0x%x into %s; %,d sessions were expired%n",
+                        done.znodes(), done.zxid(), to.dataDir(), done.sessions());
+        if (done.tokens() > 0) {
+            say(String.format(
+                    "NOTE: %,d access tokens are valid as of the backup, including any that were revoked later; review"
+                            + " 'latchkey tokens list', or restore with --revoke-tokens. Users and passwords are also as of the"
+                            + " backup",
+                    done.tokens()));
+        }
+        out().println("repeat this on every server of the cluster; all must start with epoch " + done.epoch());
+        out().println("then " + to.start());
+    }
+
+    /** The options of {@code latchkey restore} by which keys of a running cluster get what they have in a backup. */
+    private static final class BackupKeys {
+        @Option(
+                names = "--only",
+                paramLabel = "KEY",
+                description =
+                        "Publish the backed-up values of one key, key prefix (NAMESPACE/FOLDER/) or namespace to the running cluster. Data"
+                                + " directories are not touched.")
+        private @Nullable String only;
+
+        @Option(names = "--prune", description = "With --only: delete keys that are not in the backup.")
+        private boolean prune;
+
+        @Mixin
+        private final PlanOptions options = new PlanOptions();
+
+        @Mixin
+        private final ApiOptions api = new ApiOptions();
+
+        boolean wanted() {
+            return only != null;
+        }
+
+        /**
+         * Shows what is different, and publishes it unless that is a dry run.
+         *
+         * @return what was done, for programs
+         */
+        JsonNode publish(BackupSource backup, PrintWriter out, Consumer<String> say) throws InterruptedException {
+            KeyName wanted = KeyName.parsePrefix(only == null ? "" : only);
+            boolean folder = wanted.key().isEmpty() || wanted.key().endsWith("/");
+            if (prune && !folder) {
+                throw new CliFailure(
+                        ExitCode.USAGE, "--prune requires a folder or a namespace, but " + wanted + " is a key");
+            }
+            SortedMap<String, byte[]> then = read(backup, wanted, folder);
+            ApiClient client = api.client();
+            LiveValues live = LiveValues.read(client, wanted);
+            ChangePlan plan = ChangePlan.of(wanted, then, live, prune);
+            PlanRun run = options.run();
+            if (run.dryRun()) {
+                plan.steps().forEach(step -> show(wanted.namespace(), step, out));
+            }
+            JsonNode done = run.perform(client, List.of(plan), out, say).path(0);
+            if (run.dryRun()) {
+                addValues(plan, done.withArray("changes"));
+            }
+            String back = run.wayBack(done);
+            if (back != null) {
+                out.println("undo with: " + back);
+            }
+            long others = folder && !prune
+                    ? live.byKey().keySet().stream()
+                            .filter(key -> !then.containsKey(key))
+                            .count()
+                    : 0;
+            if (others > 0) {
+                say.accept("" + others + (others == 1 ? " key is" : " keys are") + " missing from " + backup
+                        + " and left unchanged; --prune deletes such keys");
+            }
+            return done;
+        }
+
+        /** What the backup has there, without the folder's name. Keys of sessions are left out: these have ended. */
+        private static SortedMap<String, byte[]> read(BackupSource backup, KeyName wanted, boolean folder) {
+            ConfigTree center;
+            try {
+                center = new ConfigTree(backup.read());
+            } catch (IOException e) {
+                throw new CliFailure(e.getMessage());
+            }
+            ZNode namespace = center.namespaceNode(wanted.namespace());
+            if (namespace == null) {
+                throw missing(backup + " has no namespace '" + wanted.namespace() + "'", center.namespaces());
+            }
+            SortedMap<String, byte[]> values = new TreeMap<>();
+            List<String> keys =
+                    new KeyIndex().page(namespace, "", Integer.MAX_VALUE).keys();
+            for (String key : keys) {
+                boolean meant = folder ? key.startsWith(wanted.key()) : key.equals(wanted.key());
+                ZNode node = meant ? center.tree().node(new ConfigKey(wanted.namespace(), key).path()) : null;
+                if (node != null && node.data() != null && node.kind() != NodeKind.EPHEMERAL) {
+                    values.put(key.substring(wanted.key().length()), node.data());
+                }
+            }
+            if (values.isEmpty()) {
+                throw missing(
+                        backup + " has no key " + wanted + (folder ? "..." : ""),
+                        keys.stream()
+                                .filter(key -> key.startsWith(wanted.key()))
+                                .toList());
+            }
+            return values;
+        }
+
+        private static CliFailure missing(String what, List<String> others) {
+            return new CliFailure(
+                    ExitCode.NOT_FOUND,
+                    what + (others.isEmpty() ? "" : "; it contains " + Table.some(others)) + "; nothing was changed");
+        }
+
+        private static void show(String namespace, ChangePlan.Step step, PrintWriter out) {
+            LiveValues.Value present = step.present();
+            String before = Values.text(present == null ? null : present.bytes());
+            String after = Values.text(step.value());
+            String name = Table.printable(namespace + "/" + step.key());
+            if (before == null || after == null) {
+                out.println(name + ": " + size(present == null ? null : present.bytes()) + " -> " + size(step.value()));
+                return;
+            }
+            Values.diff(
+                            present == null ? "/dev/null" : name + " version " + step.version(),
+                            before,
+                            step.value() == null ? "/dev/null" : name + " backup",
+                            after)
+                    .forEach(out::println);
+        }
+
+        private static String size(byte @Nullable [] value) {
+            return value == null ? "no value" : value.length + " bytes";
+        }
+
+        private static void addValues(ChangePlan plan, ArrayNode changes) {
+            for (int i = 0; i < changes.size(); i++) {
+                ChangePlan.Step step = plan.steps().get(i);
+                LiveValues.Value present = step.present();
+                ObjectNode change = (ObjectNode) changes.get(i);
+                add(change, "before", present == null ? null : present.bytes());
+                add(change, "after", step.value());
+            }
+        }
+
+        private static void add(ObjectNode change, String name, byte @Nullable [] value) {
+            if (value == null) {
+                change.putNull(name);
+            } else {
+                KeysRequest.putValue(change.putObject(name), value);
+            }
+        }
+    }
+}

@@ -1,0 +1,297 @@
+package io.latchkey.cli.data;
+
+import io.latchkey.cli.server.ServerArguments;
+import io.latchkey.cli.support.CliFailure;
+import io.latchkey.server.ProcessContext;
+import io.latchkey.server.backup.ImportTarget;
+import io.latchkey.server.settings.ConfigException;
+import io.latchkey.server.settings.ResolvedSettings;
+import io.latchkey.server.settings.Setting;
+import io.latchkey.server.settings.Settings;
+import io.latchkey.server.settings.SettingsLoader;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/**
+ * Which data directory a command means that works on the files of a server that has stopped: that of this machine's
+ * service, unless another is typed. A command that wrote beside it would succeed, and the service would start with old
+ * data.
+ */
+final class ServerDataOptions {
+    /** What the packages' service starts with, and where: for machines that don't run it by systemd. */
+    private static final Service SERVICE =
+            new Service(Path.of("/etc/latchkey/latchkey.yaml"), Path.of("/var/lib/latchkey"), "systemctl");
+
+    private final Service service;
+
+    @Option(
+            names = "--data-dir",
+            paramLabel = "DIR",
+            description = "The server's data directory (data.dir). Default: the value in the --config file.")
+    private @Nullable Path dataDir;
+
+    @Option(
+            names = "--data-log-dir",
+            paramLabel = "DIR",
+            description = "The server's journal directory (data.logDir), if it is separate.")
+    private @Nullable Path logDir;
+
+    @Option(
+            names = {"-c", "--config"},
+            paramLabel = "FILE",
+            description =
+                    "The server's configuration file (Latchkey YAML or zoo.cfg). Default: the configuration of the local"
+                            + " service, if installed; otherwise the data directory is ./data.")
+    private @Nullable Path config;
+
+    ServerDataOptions() {
+        this(SERVICE);
+    }
+
+    ServerDataOptions(Service service) {
+        this.service = service;
+    }
+
+    /**
+     * The service of this machine.
+     *
+     * @param config the file with its settings
+     * @param startedIn its working directory
+     * @param systemctl asks systemd, which knows better
+     */
+    record Service(Path config, Path startedIn, String systemctl) {}
+
+    /**
+     * How a server is started.
+     *
+     * @param file with its settings; null for none
+     * @param in its working directory, where relative paths begin
+     * @param flags on its command line
+     */
+    private record Start(@Nullable Path file, Path in, Map<String, String> environment, Map<Setting<?>, String> flags) {
+        private static final String NAME = "latchkey.service";
+        /** Unit properties that change the service's view of paths or variables in ways that are not modelled here. */
+        private static final List<String> UNSUPPORTED_PROPERTIES =
+                List.of("RootDirectory", "RootImage", "BindPaths", "PassEnvironment", "UnsetEnvironment");
+
+        private static final List<String> PROPERTIES = Stream.concat(
+                        Stream.of("LoadState", "ExecStart", "WorkingDirectory", "Environment", "EnvironmentFiles"),
+                        UNSUPPORTED_PROPERTIES.stream())
+                .toList();
+
+        private static final Pattern COMMAND = Pattern.compile("argv\\[]=(.*?) ; ");
+        /** With quotes around it if there are spaces in it. */
+        private static final Pattern ASSIGNMENT = Pattern.compile("(?<!\\S)(\"?)(LATCHKEY_DATA_\\w+)=(.*?)\\1(?!\\S)");
+
+        private static final Pattern FILE = Pattern.compile("(.*) \\(ignore_errors=(yes|no)\\)");
+        private static final Pattern LINE =
+                Pattern.compile("\\s*(LATCHKEY_DATA_\\w+)\\s*=\\s*(['\"]?)([^'\"\\\\]*)\\2\\s*");
+
+        /**
+         * How the service manager of this machine starts the server, whatever has been changed about its unit.
+         *
+         * @param systemctl the program
+         * @return null if systemd does not run here, or has no such service
+         * @throws IOException if it does not tell all, or a file that it names can't be read
+         */
+        static @Nullable Start ofUnit(String systemctl) throws IOException {
+            List<String> question = Stream.concat(
+                            Stream.of(systemctl, "show", NAME),
+                            PROPERTIES.stream().map(name -> "--property=" + name))
+                    .toList();
+            String answer;
+            try {
+                Process asked = new ProcessBuilder(question)
+                        .redirectError(ProcessBuilder.Redirect.DISCARD)
+                        .start();
+                answer = new String(asked.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            } catch (IOException e) {
+                return null; // there is no such program
+            }
+            return answer.lines().anyMatch("LoadState=loaded"::equals) ? read(answer) : null;
+        }
+
+        /** {@code systemctl show} prints the unit before expansion, so only literal values can be trusted. */
+        private static void requireLiteralValues(String answer) throws IOException {
+            for (String property : UNSUPPORTED_PROPERTIES) {
+                if (!value(answer, property).isEmpty()) {
+                    throw new IOException(NAME + " sets " + property);
+                }
+            }
+            if (value(answer, "ExecStart").contains("$")) {
+                throw new IOException("ExecStart of " + NAME + " contains a variable that systemd expands at startup");
+            }
+            if (value(answer, "WorkingDirectory").matches("[-!]?~")) {
+                throw new IOException("WorkingDirectory of " + NAME + " is the service user's home directory");
+            }
+            if (answer.lines().anyMatch(line -> line.matches("EnvironmentFiles=.*[*?\\[].*"))) {
+                throw new IOException("EnvironmentFile of " + NAME + " contains a wildcard");
+            }
+        }
+
+        private static Start read(String answer) throws IOException {
+            requireLiteralValues(answer);
+            Matcher command = COMMAND.matcher(value(answer, "ExecStart"));
+            List<String> words = command.find() && command.group(1).matches("(\\S*/)?latchkey server( .*)?")
+                    ? Arrays.stream(command.group(1).split(" "))
+                            .skip(1)
+                            .flatMap(word -> word.startsWith("--") ? Stream.of(word.split("=", 2)) : Stream.of(word))
+                            .toList()
+                    : List.of();
+            String variables = value(answer, "Environment");
+            if (variables.contains("[unprintable]")) {
+                throw new IOException("systemctl cannot print the whole environment of " + NAME);
+            }
+            Map<String, String> environment = new HashMap<>();
+            ASSIGNMENT.matcher(variables).results().forEach(found -> environment.put(found.group(2), found.group(3)));
+            for (String file : answer.lines()
+                    .filter(line -> line.startsWith("EnvironmentFiles="))
+                    .toList()) {
+                environment.putAll(variables(file.substring(file.indexOf('=') + 1)));
+            }
+            // a minus says that the directory may be missing
+            Path startedIn =
+                    Path.of("/").resolve(value(answer, "WorkingDirectory").replaceFirst("^[-!]", ""));
+            ServerArguments arguments = ServerArguments.plain(words.toArray(String[]::new));
+            if (arguments == null) {
+                throw new IOException("the local service does not run 'latchkey server' directly");
+            }
+            Path file = arguments.file() == null ? null : startedIn.resolve(arguments.file());
+            return new Start(file, startedIn, environment, arguments.settings());
+        }
+
+        private static String value(String answer, String property) {
+            return answer.lines()
+                    .filter(line -> line.startsWith(property + "="))
+                    .map(line -> line.substring(property.length() + 1))
+                    .findFirst()
+                    .orElse("");
+        }
+
+        /** Those of a file that systemd reads when it starts the service. */
+        private static Map<String, String> variables(String named) throws IOException {
+            Matcher file = FILE.matcher(named);
+            Map<String, String> variables = new HashMap<>();
+            if (!file.matches() || (file.group(2).equals("yes") && Files.notExists(Path.of(file.group(1))))) {
+                return variables;
+            }
+            for (String line : Files.readAllLines(Path.of(file.group(1)))) {
+                Matcher variable = LINE.matcher(line);
+                if (variable.matches()) {
+                    variables.put(variable.group(1), variable.group(3).strip());
+                } else if (line.strip().startsWith("LATCHKEY_DATA_")) {
+                    throw new IOException("cannot parse this line of " + file.group(1) + ": " + line);
+                }
+            }
+            return variables;
+        }
+    }
+
+    /**
+     * The directories of a server.
+     *
+     * @param logDir where its journal is; may be the same
+     * @param start how the server is started that has them, for people
+     */
+    record Place(Path dataDir, Path logDir, String start) {}
+
+    /** @throws CliFailure if it is not certain which directory is meant; the message says what to type */
+    Place find(ProcessContext context) {
+        return dataDir == null ? configured(context) : typed(dataDir, context);
+    }
+
+    private Place configured(ProcessContext context) {
+        Start ofService;
+        Place place;
+        try {
+            ofService = startOfService(context);
+            place = ofService != null
+                            && (config == null || config.toAbsolutePath().equals(ofService.file()))
+                    ? place(ofService)
+                    : placeHere(config, context);
+        } catch (ConfigException | IOException e) {
+            throw unclear("cannot determine the server's data directory: " + e.getMessage());
+        }
+        Path here = context.workingDirectory().resolve("data");
+        if (config == null && ofService != null && !here.equals(place.dataDir()) && ImportTarget.isUsed(here, here)) {
+            throw unclear("the local service stores its data in " + place.dataDir() + ", but " + here
+                    + " also contains server data");
+        }
+        return place;
+    }
+
+    private static CliFailure unclear(String why) {
+        return new CliFailure(why + "; specify it with --data-dir DIR");
+    }
+
+    /** Null if this machine has no service. */
+    private @Nullable Start startOfService(ProcessContext context) throws IOException {
+        Start ofUnit = Start.ofUnit(service.systemctl());
+        return ofUnit == null && Files.exists(service.config())
+                ? new Start(service.config(), service.startedIn(), context.environment(), Map.of())
+                : ofUnit;
+    }
+
+    private Place place(Start ofService) throws ConfigException {
+        return place(ofService, "start the service, for example with: systemctl start latchkey");
+    }
+
+    private Place placeHere(@Nullable Path file, ProcessContext context) throws ConfigException {
+        Start start = new Start(file, context.workingDirectory(), context.environment(), Map.of());
+        Place place = place(start, "");
+        Path logs = place.logDir().equals(place.dataDir()) ? null : place.logDir();
+        return new Place(place.dataDir(), place.logDir(), command(file, place.dataDir(), logs));
+    }
+
+    private Place place(Start start, String how) throws ConfigException {
+        ResolvedSettings settings = SettingsLoader.load(start.file(), start.environment(), start.flags());
+        Path data = Objects.requireNonNull(settings.find(Settings.DATA_DIR, start.in()), "it has a default");
+        Path logs = logDir == null ? settings.find(Settings.LOG_DIR, start.in()) : logDir;
+        return new Place(data, logs == null ? data : logs, how);
+    }
+
+    private Place typed(Path typed, ProcessContext context) {
+        Place ofService = ofService(context);
+        Path wanted = context.workingDirectory().resolve(typed).normalize();
+        if (ofService != null && wanted.equals(ofService.dataDir()) && logDir == null) {
+            return ofService;
+        }
+        if (ofService != null && !wanted.equals(ofService.dataDir()) && isAround(wanted, ofService.dataDir())) {
+            throw new CliFailure("the local service stores its data in " + ofService.dataDir() + " and would not read "
+                    + typed + "; omit --data-dir, or pass --data-dir " + ofService.dataDir());
+        }
+        return new Place(typed, logDir == null ? typed : logDir, command(null, typed, logDir));
+    }
+
+    private boolean isAround(Path wanted, Path ofService) {
+        return ofService.startsWith(wanted) || wanted.equals(service.startedIn());
+    }
+
+    /** Null if there is none, or if its data may be elsewhere: a directory that was typed is good without that. */
+    private @Nullable Place ofService(ProcessContext context) {
+        try {
+            Start start = startOfService(context);
+            return start == null ? null : place(start);
+        } catch (ConfigException | IOException e) {
+            return null;
+        }
+    }
+
+    private static String command(@Nullable Path file, Path data, @Nullable Path logs) {
+        return file != null
+                ? "start with: latchkey server --config " + file
+                : "start with: latchkey server --data-dir " + data + (logs == null ? "" : " --data-log-dir " + logs);
+    }
+}

@@ -1,0 +1,5 @@
+/** Commands for data files, and for data of ZooKeeper. */
+@NullMarked
+package io.latchkey.cli.data;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,114 @@
+package io.latchkey.cli.files;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import io.latchkey.cli.config.ChangePlan;
+import io.latchkey.cli.config.LiveValues;
+import io.latchkey.cli.config.PlanRun;
+import io.latchkey.cli.config.PlanRun.PlanOptions;
+import io.latchkey.cli.support.ApiClient;
+import io.latchkey.cli.support.ApiCommand;
+import io.latchkey.cli.support.CliFailure;
+import io.latchkey.cli.support.KeyName;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+@Command(
+        name = "apply",
+        description = {
+            "Make namespaces match a directory, such as a Git checkout.",
+            "Each subdirectory is a namespace and each file in it is a key. The changes to a namespace are"
+                    + " published as one release if they fit. The command is idempotent."
+        },
+        footer = {
+            "  latchkey apply -f config --dry-run",
+            "  latchkey apply -f config -m \"$(git log -1 --format='%%h %%s')\"",
+            "  latchkey apply -f config --prune               also delete keys that have no file",
+            "  latchkey apply -f config --prune --owns 'shop*'  also prune namespaces that have no directory"
+        })
+public final class ApplyCommand extends ApiCommand {
+    @Mixin
+    private final PlanOptions options = new PlanOptions();
+
+    @Option(
+            names = {"-f", "--from"},
+            paramLabel = "DIR|FILE.zip",
+            required = true,
+            description = "Directory or zip archive with one subdirectory per namespace.")
+    private Path from = Path.of("");
+
+    @Option(names = "--prune", description = "Delete keys that have no corresponding file.")
+    private boolean prune;
+
+    @Option(
+            names = "--owns",
+            paramLabel = "NAMESPACE[*]",
+            description =
+                    "Comma-separated namespaces managed only by this directory, such as 'shop*'. With --prune, their"
+                            + " keys are deleted even if the subdirectory is missing, because Git does not store empty directories.",
+            split = ",")
+    private List<String> owned = List.of();
+
+    @Override
+    protected Answer answer() throws InterruptedException {
+        if (!owned.isEmpty() && !prune) {
+            throw misused("--owns requires --prune");
+        }
+        GivenFiles given = GivenFiles.read(from);
+        SortedMap<String, SortedMap<String, byte[]>> folders = new TreeMap<>();
+        given.folders().forEach(name -> folders.put(name, new TreeMap<>()));
+        given.files().forEach((path, value) -> {
+            int slash = path.indexOf('/');
+            if (slash < 0) {
+                say("skipped " + path + ": it is not in a namespace directory");
+            } else {
+                folders.computeIfAbsent(path.substring(0, slash), name -> new TreeMap<>())
+                        .put(path.substring(slash + 1), value);
+            }
+        });
+        if (folders.isEmpty()) {
+            throw new CliFailure(
+                    from + " has no namespace directories with files; for example, the keys of 'orders' belong in "
+                            + from + "/orders. Nothing was changed");
+        }
+        options.check().refuseStray(given.files());
+        ApiClient client = client();
+        for (JsonNode one : owned.isEmpty()
+                ? List.<JsonNode>of()
+                : client.get("/namespaces").path("namespaces")) {
+            String name = one.path("name").asText();
+            if (owned.stream().anyMatch(pattern -> covers(pattern, name))) {
+                folders.putIfAbsent(name, new TreeMap<>());
+            }
+        }
+        List<ChangePlan> plans = new ArrayList<>();
+        for (var folder : folders.entrySet()) {
+            KeyName to = KeyName.parsePrefix(folder.getKey());
+            SortedMap<String, byte[]> values = new GivenFiles(folder.getValue()).values(to.namespace());
+            plans.add(ChangePlan.of(to, values, LiveValues.read(client, to), prune));
+        }
+        PlanRun run = options.run();
+        PrintWriter out = forPeople();
+        ArrayNode done = run.perform(client, plans, out, this::say);
+        for (JsonNode one : done) {
+            String back = prune ? run.wayBack(one) : null;
+            if (back != null) {
+                out.println("undo with: " + back);
+            }
+        }
+        return new Answer(done, List.of());
+    }
+
+    private static boolean covers(String pattern, String name) {
+        return pattern.endsWith("*")
+                ? name.startsWith(pattern.substring(0, pattern.length() - 1))
+                : name.equals(pattern);
+    }
+}

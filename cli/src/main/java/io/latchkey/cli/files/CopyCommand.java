@@ -1,0 +1,117 @@
+package io.latchkey.cli.files;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import io.latchkey.cli.config.ChangePlan;
+import io.latchkey.cli.config.LiveValues;
+import io.latchkey.cli.config.PlanRun.PlanOptions;
+import io.latchkey.cli.support.ApiClient;
+import io.latchkey.cli.support.ApiCommand.KeyCommand;
+import io.latchkey.cli.support.CliFailure;
+import io.latchkey.cli.support.ExitCode;
+import io.latchkey.cli.support.KeyName;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.SortedMap;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "copy",
+        description = "Copy keys to another namespace or cluster.",
+        footer = {
+            "  latchkey copy orders-test orders --dry-run",
+            "  latchkey copy orders-test orders --only pool.max --draft",
+            "  latchkey copy orders/db/ billing/db/",
+            "  latchkey copy orders orders --to-api https://config.example:8080 --prune"
+        })
+public final class CopyCommand extends KeyCommand {
+    @Mixin
+    private final OtherCluster other = new OtherCluster();
+
+    @Mixin
+    private final PlanOptions options = new PlanOptions();
+
+    @Parameters(index = "0", paramLabel = "FROM", description = "Source: NAMESPACE or NAMESPACE/FOLDER/.")
+    private String from = "";
+
+    @Parameters(index = "1", paramLabel = "TO", description = "Destination: NAMESPACE or NAMESPACE/FOLDER/.")
+    private String to = "";
+
+    @Option(names = "--at", paramLabel = "RELEASE|TIME", description = "Copy the values as of this release or time.")
+    private String at = "";
+
+    @Option(
+            names = "--only",
+            paramLabel = "KEY[,KEY...]",
+            split = ",",
+            hideParamSyntax = true,
+            description = "Copy only these keys.")
+    private List<String> only = List.of();
+
+    @Option(names = "--prune", description = "Delete keys in TO that do not exist in FROM.")
+    private boolean prune;
+
+    @Option(names = "--draft", description = "Save the values as drafts instead of publishing them.")
+    private boolean draft;
+
+    @Override
+    protected Answer answer() throws InterruptedException {
+        if (prune && !only.isEmpty()) {
+            throw misused("--prune and --only cannot be combined");
+        }
+        KeyName target = ImportCommand.folder(to);
+        LiveValues values = LiveValues.read(client(), ImportCommand.folder(from), at);
+        if (values.byKey().isEmpty()) {
+            throw new CliFailure(ExitCode.NOT_FOUND, from + " has no keys; nothing was changed");
+        }
+        ApiClient client = other.client(api());
+        ChangePlan plan = ChangePlan.of(target, wanted(values.bytes()), LiveValues.read(client, target), prune);
+        List<ChangePlan.Step> unsaved = draft ? DraftBatch.unsaved(client, plan) : List.of();
+        if (draft && !options.isDryRun()) {
+            ArrayNode drafts = DraftBatch.save(
+                    client, target.namespace(), unsaved, options.run().signed());
+            return new Answer(
+                    drafts,
+                    target + ": " + drafts.size() + (drafts.size() == 1 ? " draft" : " drafts")
+                            + " saved; publish with: latchkey drafts publish " + KeyName.typed(target.namespace()));
+        }
+        return new Answer(options.run().perform(client, List.of(plan), forPeople(), this::say), List.of());
+    }
+
+    private SortedMap<String, byte[]> wanted(SortedMap<String, byte[]> all) {
+        for (String key : only) {
+            if (!all.containsKey(key)) {
+                throw new CliFailure(ExitCode.NOT_FOUND, from + " has no key '" + key + "'; nothing was changed");
+            }
+        }
+        if (!only.isEmpty()) {
+            all.keySet().retainAll(only);
+        }
+        return all;
+    }
+
+    /** The options of commands that deal with two clusters. */
+    static final class OtherCluster {
+        @Option(
+                names = "--to-api",
+                paramLabel = "URL[,URL...]",
+                hideParamSyntax = true,
+                description = "HTTP API of the destination cluster. Default: the source cluster.")
+        private @Nullable String api;
+
+        @Option(
+                names = "--to-token-file",
+                paramLabel = "FILE",
+                description =
+                        "File containing an access token for --to-api. Default: the token from 'latchkey login --api' for"
+                                + " that cluster.")
+        private @Nullable Path tokenFile;
+
+        ApiClient client(ApiOptions first) {
+            return api == null ? first.client() : first.other(api, tokenFile);
+        }
+    }
+}

@@ -1,0 +1,87 @@
+package io.latchkey.cli.files;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.latchkey.cli.config.ChangePlan;
+import io.latchkey.cli.config.Signature;
+import io.latchkey.cli.config.Values;
+import io.latchkey.cli.support.ApiClient;
+import io.latchkey.cli.support.CliFailure;
+import io.latchkey.cli.support.ExitCode;
+import io.latchkey.cli.support.KeyName;
+import io.latchkey.server.config.DraftWrite;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Saves a change plan as drafts, one request per key. Existing drafts are never replaced. */
+final class DraftBatch {
+    private DraftBatch() {}
+
+    /**
+     * Returns the steps that have no identical draft yet, so that rerunning an interrupted command resumes it.
+     *
+     * @throws CliFailure if a key has a different draft, or if the drafts would exceed the limits of the namespace
+     */
+    static List<ChangePlan.Step> unsaved(ApiClient client, ChangePlan plan) throws InterruptedException {
+        Set<String> existing = existing(client, plan.to());
+        List<ChangePlan.Step> unsaved = new ArrayList<>();
+        long bytes = 0;
+        for (ChangePlan.Step step : plan.steps()) {
+            byte[] value = step.value();
+            bytes += value == null ? 0 : value.length;
+            KeyName key = new KeyName(plan.to().namespace(), step.key());
+            if (!existing.contains(step.key())) {
+                unsaved.add(step);
+            } else if (!isSame(client.get(key.in("drafts")), step)) {
+                throw new CliFailure(
+                        ExitCode.CONFLICT,
+                        key + " already has a different draft; publish or discard it. Nothing was changed");
+            }
+        }
+        if (existing.size() + unsaved.size() > DraftWrite.DRAFTS_MAX || bytes > DraftWrite.BYTES_MAX) {
+            throw new CliFailure("the namespace would exceed its limit of " + DraftWrite.DRAFTS_MAX + " drafts or "
+                    + DraftWrite.BYTES_MAX + " bytes of drafts; copy fewer keys with --only. Nothing was changed");
+        }
+        return unsaved;
+    }
+
+    private static Set<String> existing(ApiClient client, KeyName namespace) throws InterruptedException {
+        Set<String> keys = new HashSet<>();
+        try {
+            client.get(namespace.ofNamespace() + "/drafts")
+                    .path("drafts")
+                    .forEach(draft -> keys.add(draft.path("key").asText()));
+        } catch (CliFailure e) {
+            if (e.exitCode() != ExitCode.NOT_FOUND) { // a new namespace has no drafts
+                throw e;
+            }
+        }
+        return keys;
+    }
+
+    private static boolean isSame(JsonNode draft, ChangePlan.Step step) {
+        byte[] value = draft.path("kind").asText().equals("DELETE") ? null : Values.bytes(draft.path("after"));
+        return draft.path("base").asInt() == step.version() && Arrays.equals(value, step.value());
+    }
+
+    /** @param signed the author and comment fields of a release request */
+    static ArrayNode save(ApiClient client, String namespace, List<ChangePlan.Step> steps, ObjectNode signed)
+            throws InterruptedException {
+        Map<String, String> headers = Signature.headers(signed);
+        headers.putAll(Signature.conditions(0L));
+        headers.put("Content-Type", "application/octet-stream");
+        ArrayNode saved = ApiClient.JSON.createArrayNode();
+        for (ChangePlan.Step step : steps) {
+            byte[] value = step.value();
+            String path = new KeyName(namespace, step.key()).in("drafts");
+            String query = "?base=" + step.version() + (value == null ? "&deletion" : "");
+            saved.add(client.send("PUT", path + query, headers, value == null ? new byte[0] : value));
+        }
+        return saved;
+    }
+}

@@ -1,0 +1,239 @@
+package io.latchkey.cli.files;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.latchkey.cli.config.LiveValues;
+import io.latchkey.cli.migration.ApolloArchive;
+import io.latchkey.cli.migration.NacosExport;
+import io.latchkey.cli.support.ApiClient;
+import io.latchkey.cli.support.CliFailure;
+import io.latchkey.cli.support.ClientCommand;
+import io.latchkey.cli.support.ExitCode;
+import io.latchkey.cli.support.KeyName;
+import io.latchkey.server.settings.FileTrouble;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "export",
+        description = {
+            "Export keys to files, or all data for ZooKeeper.",
+            "Values are written byte for byte. The key db/url becomes the file url in the directory db."
+        },
+        footer = {
+            "  latchkey export orders                        to the directory orders",
+            "  latchkey export orders orders.zip",
+            "  latchkey export orders/db/ backup/db --at 12  as of release 12",
+            "  latchkey export orders nacos.zip --for nacos",
+            "  latchkey export orders apollo.zip --for apollo --as orders/PRO",
+            "  latchkey export zookeeper /var/lib/zookeeper"
+        })
+public final class ExportCommand extends ClientCommand {
+    static final String ZIP = ".zip";
+
+    @Mixin
+    private final ApiOptions api = new ApiOptions();
+
+    @Parameters(
+            index = "0",
+            paramLabel = "NAMESPACE",
+            arity = "0..1",
+            description = "Namespace to export, or NAMESPACE/FOLDER/ for the keys under a prefix.")
+    private @Nullable String namespace;
+
+    @Parameters(
+            index = "1",
+            arity = "0..1",
+            paramLabel = "DIR|FILE.zip",
+            description = "Destination. Default: a directory named after the namespace.")
+    private @Nullable Path to;
+
+    @Option(names = "--at", paramLabel = "RELEASE|TIME", description = "Export the values as of this release or time.")
+    private String at = "";
+
+    @Option(names = "--prune", description = "Delete files in DIR that no longer have a key.")
+    private boolean prune;
+
+    @Option(
+            names = "--for",
+            paramLabel = "nacos|apollo",
+            description = "Write a zip archive for import into the Nacos console or the Apollo portal.")
+    private @Nullable Reader reader;
+
+    @Option(
+            names = "--as",
+            paramLabel = "APPLICATION/ENVIRONMENT",
+            description =
+                    "Target application and environment in Apollo, optionally followed by /CLUSTER and /NAMESPACE.")
+    private String as = "";
+
+    /** Who is to read an export. */
+    enum Reader {
+        nacos,
+        apollo
+    }
+
+    @Override
+    protected String whereToLook() {
+        return KeyName.WHERE_TO_LOOK;
+    }
+
+    @Override
+    protected int run() throws InterruptedException {
+        if (namespace == null) {
+            throw misused("specify a namespace, or 'zookeeper' to export all data in ZooKeeper's format");
+        }
+        KeyName from = KeyName.parsePrefix(namespace);
+        if (reader != null) {
+            return writeFor(reader, from);
+        }
+        Path target = to == null ? Path.of(from.namespace()) : to;
+        SortedMap<String, byte[]> values =
+                LiveValues.read(api.client(), from, at).bytes();
+        SortedMap<String, byte[]> files = new TreeMap<>();
+        KeyFiles.paths(values.keySet()).forEach((key, path) -> files.put(path, values.getOrDefault(key, new byte[0])));
+        try {
+            if (target.toString().endsWith(ZIP)) {
+                KeyFiles.writeArchive(target, KeyFiles.MARK, files);
+                out().println("exported " + files.size() + " keys of " + from + " to " + target);
+            } else {
+                write(from, target, files);
+            }
+        } catch (IOException e) {
+            throw new CliFailure("cannot write to " + target + ": " + FileTrouble.why(e));
+        }
+        return ExitCode.OK;
+    }
+
+    private int writeFor(Reader reader, KeyName from) throws InterruptedException {
+        if (to == null || !to.toString().endsWith(ZIP) || !from.key().isEmpty()) {
+            throw misused("--for requires a whole namespace and a zip file: latchkey export " + from.namespace()
+                    + " FILE.zip --for " + reader);
+        } else if (reader == Reader.apollo && !at.isEmpty()) {
+            throw misused("--at cannot be combined with --for apollo");
+        }
+        ExportForOthers export = new ExportForOthers(api.client(), from, this::say);
+        SortedMap<String, byte[]> files =
+                reader == Reader.nacos ? export.forNacos(at) : export.forApollo(ApolloArchive.Place.parse(as));
+        try {
+            KeyFiles.writeArchive(to, "", files);
+        } catch (IOException e) {
+            throw new CliFailure("cannot write to " + to + ": " + FileTrouble.why(e));
+        }
+        long written = files.keySet().stream()
+                .filter(path -> !path.endsWith(".metadata") && !path.endsWith(".metadata.yml"))
+                .count();
+        out().println(to + " has " + written
+                + (reader == Reader.nacos
+                        ? " data IDs of " + from + "; import it into a namespace in the Nacos console"
+                        : " Apollo namespaces; import it in the Apollo portal and release them there"));
+        return ExitCode.OK;
+    }
+
+    private void write(KeyName from, Path target, SortedMap<String, byte[]> values) throws IOException {
+        List<String> others = new ArrayList<>(
+                Files.isDirectory(target) ? GivenFiles.read(target).files().keySet() : List.of());
+        FolderWriter folder = new FolderWriter(target);
+        String leftOut = folder.leaveOut(values, others);
+        if (!leftOut.isEmpty()) {
+            say(leftOut);
+        }
+        SortedMap<String, byte[]> files = new TreeMap<>();
+        values.forEach((path, value) -> files.put(folder.place(path), value));
+        others.removeAll(files.keySet());
+        Set<String> keys = files.keySet().stream().map(KeyFiles::key).collect(Collectors.toSet());
+        int stale = 0;
+        for (String other : others) {
+            boolean moved = keys.contains(KeyFiles.key(other)); // this key was a file, and is a folder now
+            stale += moved ? 0 : 1;
+            if (moved || prune) {
+                folder.delete(other);
+            }
+        }
+        List<String> odd = files.keySet().stream().filter(KeyFiles::hasLeftOut).toList();
+        if (!odd.isEmpty()) {
+            say("'latchkey import' will skip "
+                    + String.join(", ", odd.stream().limit(5).toList()) + (odd.size() > 5 ? ", ..." : "")
+                    + " because of their file names; export to a zip archive to preserve them");
+        }
+        int written = 0;
+        for (var file : files.entrySet()) {
+            written += folder.write(file.getKey(), file.getValue()) ? 1 : 0;
+        }
+        out().println("exported " + files.size() + " keys of " + from + " to " + target + ", " + written + " changed"
+                + (prune && stale > 0 ? ", " + stale + " deleted" : ""));
+        if (!prune && stale > 0) {
+            say("the directory contains " + stale + " other files, such as " + others.get(0)
+                    + ", which 'latchkey import' would publish as keys; --prune deletes them");
+        }
+    }
+
+    /** Namespaces as files that other configuration centers import. */
+    private record ExportForOthers(ApiClient client, KeyName from, Consumer<String> say) {
+        SortedMap<String, byte[]> forNacos(String at) throws InterruptedException {
+            Map<String, String> formats = new TreeMap<>();
+            client.get(from.ofNamespace() + "/formats")
+                    .path("keys")
+                    .properties()
+                    .forEach(key -> formats.put(
+                            key.getKey(), key.getValue().path("format").asText("any")));
+            return NacosExport.write(LiveValues.read(client, from, at).bytes(), formats, say);
+        }
+
+        SortedMap<String, byte[]> forApollo(ApolloArchive.Place as) throws InterruptedException {
+            SortedMap<String, Map<String, String>> found = new TreeMap<>();
+            String base = from.namespace();
+            if (!as.name().isEmpty()) {
+                found.put(as.name(), items(base, as.name()));
+            } else {
+                for (JsonNode one : client.get("/namespaces").path("namespaces")) {
+                    String name = one.path("name").asText();
+                    if (name.startsWith(base + "+")) {
+                        found.put(name.substring(base.length() + 1), items(name, name.substring(base.length() + 1)));
+                    }
+                }
+                found.put("application", items(base, "application"));
+                LiveValues.read(client, from, "").bytes().forEach((key, value) -> {
+                    if (!key.contains("/") && ApolloArchive.isDocument(key)) {
+                        found.putIfAbsent(key, ApolloArchive.document(value));
+                    }
+                });
+            }
+            return new ApolloArchive(as.application(), as.environment(), as.cluster(), found).files();
+        }
+
+        /** What applications get as that, since values may be files of properties. */
+        private Map<String, String> items(String namespace, String name) throws InterruptedException {
+            String asked = ApolloArchive.isDocument(name) ? name : "application";
+            Map<String, String> items = new TreeMap<>();
+            try {
+                client.get(ApiClient.APOLLO + "/configfiles/json/" + KeyName.encode(namespace) + "/default/"
+                                + KeyName.encode(asked))
+                        .properties()
+                        .forEach(
+                                item -> items.put(item.getKey(), item.getValue().asText()));
+            } catch (CliFailure e) {
+                throw e.exitCode() == ExitCode.NOT_FOUND
+                        ? new CliFailure(
+                                ExitCode.NOT_FOUND,
+                                "namespace '" + namespace
+                                        + "' not found, or Apollo support is disabled on the server (http.clientsOf: [apollo])")
+                        : e;
+            }
+            return items;
+        }
+    }
+}

@@ -1,0 +1,261 @@
+package io.latchkey.cli.files;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.latchkey.cli.config.ChangePlan;
+import io.latchkey.cli.config.LiveValues;
+import io.latchkey.cli.config.PlanRun.PlanOptions;
+import io.latchkey.cli.migration.ApolloChoice;
+import io.latchkey.cli.migration.ApolloExport;
+import io.latchkey.cli.migration.ApolloNamespace;
+import io.latchkey.cli.migration.ApolloReleases;
+import io.latchkey.cli.migration.Incoming;
+import io.latchkey.cli.migration.NacosExport;
+import io.latchkey.cli.support.ApiClient;
+import io.latchkey.cli.support.ApiCommand;
+import io.latchkey.cli.support.CliFailure;
+import io.latchkey.cli.support.ExitCode;
+import io.latchkey.cli.support.KeyName;
+import io.latchkey.cli.support.Table;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "import",
+        description = {
+            "Import files, Nacos or Apollo exports, or ZooKeeper data.",
+            "Nacos and Apollo exports are detected automatically and imported where their clients expect them."
+        },
+        footer = {
+            "  latchkey import orders orders.zip",
+            "  latchkey import orders config/ --on-conflict overwrite --dry-run",
+            "  latchkey import orders nacos_config_export.zip",
+            "  latchkey import --all apollo_config_export.zip --env PRO",
+            "  latchkey import orders apollo_config_export.zip        only this application",
+            "  latchkey import zookeeper /var/lib/zookeeper"
+        })
+public final class ImportCommand extends ApiCommand {
+    /** What happens to keys that have another value already. */
+    enum OnConflict {
+        /** They keep it. */
+        skip,
+        overwrite,
+        /** Nothing is changed. */
+        abort
+    }
+
+    /** Who has written files. */
+    enum Origin {
+        /** As they tell. */
+        auto,
+        /** Files are keys. */
+        files,
+        nacos,
+        apollo
+    }
+
+    @Mixin
+    private final PlanOptions options = new PlanOptions();
+
+    @Parameters(
+            index = "0",
+            arity = "0..1",
+            paramLabel = "NAMESPACE",
+            description = "Destination: NAMESPACE or NAMESPACE/FOLDER/. Omit it with --all.")
+    private @Nullable String namespace;
+
+    @Parameters(
+            index = "1",
+            arity = "0..1",
+            paramLabel = "DIR|FILE",
+            description = "Directory, zip archive or export file to import.")
+    private @Nullable Path from;
+
+    @Option(names = "--all", description = "Import every application of an Apollo export into its own namespaces.")
+    private boolean all;
+
+    @Option(
+            names = "--env",
+            paramLabel = "ENVIRONMENT",
+            description = "Environment to import, if the Apollo export has several.")
+    private String environment = "";
+
+    @Option(
+            names = "--released",
+            paramLabel = "URL",
+            description =
+                    "URL of Apollo's config service (apollo.meta). Imports the released values instead of the export's,"
+                            + " which include unreleased edits.")
+    private @Nullable URI released;
+
+    @Option(
+            names = "--on-conflict",
+            paramLabel = "skip|overwrite|abort",
+            description =
+                    "Action if a key has a different value: skip the key, overwrite it, or abort without any change."
+                            + " Default: abort.")
+    private OnConflict onConflict = OnConflict.abort;
+
+    @Option(
+            names = "--below",
+            paramLabel = "FOLDER",
+            description = "Import only keys under this prefix, and strip the prefix. For Apollo:"
+                    + " APPLICATION[/ENVIRONMENT[/CLUSTER[/NAMESPACE]]].")
+    private String below = "";
+
+    @Option(
+            names = "--from",
+            paramLabel = "files|nacos|apollo",
+            description = "Source format, if it is not detected automatically.")
+    private Origin origin = Origin.auto;
+
+    @Override
+    protected Answer answer() throws InterruptedException {
+        if (all && namespace != null && from == null) {
+            from = Path.of(namespace);
+            namespace = null;
+        }
+        if (from == null || all != (namespace == null)) {
+            throw misused(
+                    "missing arguments; use 'latchkey import NAMESPACE DIR', 'latchkey import --all FILE' or 'latchkey"
+                            + " import zookeeper'");
+        }
+        GivenFiles given = GivenFiles.isOneFile(from) ? GivenFiles.readOne(from) : GivenFiles.read(from);
+        tellLeftOut(given);
+        List<Incoming> incoming = incoming(from, given, namespace == null ? null : folder(namespace));
+        ApiClient client = client();
+        List<LiveValues> before = new ArrayList<>();
+        List<ChangePlan> plans = new ArrayList<>();
+        for (Incoming one : incoming) {
+            LiveValues live = LiveValues.read(client, one.to());
+            before.add(live);
+            plans.add(ChangePlan.of(one.to(), one.values(), live, false));
+        }
+        if (onConflict == OnConflict.abort) {
+            refuseConflicts(plans);
+        } else if (onConflict == OnConflict.skip) {
+            plans.replaceAll(ChangePlan::keeping);
+        }
+        ArrayNode done = options.run().perform(client, plans, forPeople(), this::say);
+        for (int i = 0; i < incoming.size(); i++) {
+            Incoming one = incoming.get(i);
+            if (!options.isDryRun() && !one.formats().isEmpty()) {
+                setFormats(client, one.to(), one.formats());
+            }
+            tell(one, before.get(i), done.get(i));
+        }
+        return new Answer(done, List.of());
+    }
+
+    private List<Incoming> incoming(Path from, GivenFiles given, @Nullable KeyName to) throws InterruptedException {
+        SortedMap<String, byte[]> files = given.files();
+        boolean asTheyAre = given.isOurs() || origin == Origin.files;
+        if (origin == Origin.apollo || (!asTheyAre && origin == Origin.auto && ApolloExport.isOne(files))) {
+            return ofApollo(files, to);
+        } else if (GivenFiles.isOneFile(from)) {
+            throw misused(from
+                    + " is not a directory, a zip archive or an Apollo item list. To publish it as a key, run: latchkey"
+                    + " put " + to + " -f " + from + ". For an export from Apollo 1.x, add --from apollo");
+        } else if (to == null || !environment.isEmpty()) {
+            throw misused("--all and --env require an Apollo export, but " + from + " is not one");
+        }
+        SortedMap<String, byte[]> unpacked = NacosExport.withoutFolder(files);
+        if (origin == Origin.nacos || (!asTheyAre && NacosExport.isOne(unpacked.keySet()))) {
+            return List.of(NacosExport.read(unpacked, to, below));
+        }
+        SortedMap<String, byte[]> chosen = given.below(below).values(to.namespace());
+        if (!given.isOurs()) {
+            options.check().refuseStray(chosen);
+        }
+        return List.of(new Incoming(to, chosen, chosen.size(), List.of(), Map.of()));
+    }
+
+    private List<Incoming> ofApollo(SortedMap<String, byte[]> files, @Nullable KeyName to) throws InterruptedException {
+        ApolloChoice choice = new ApolloChoice(to, below, environment);
+        List<ApolloNamespace> chosen =
+                new ArrayList<>(choice.of(ApolloExport.read(files, path -> say("skipped: " + path)), this::say));
+        if (released == null) {
+            say("an Apollo export includes unreleased edits; to import only released values, add --released"
+                    + " http://CONFIG-SERVICE:8080");
+        } else {
+            ApolloReleases releases = new ApolloReleases(released);
+            for (int i = 0; i < chosen.size(); i++) {
+                chosen.set(i, releases.released(chosen.get(i), this::say));
+            }
+        }
+        return choice.placed(chosen);
+    }
+
+    private static void refuseConflicts(List<ChangePlan> plans) {
+        List<String> conflicts = plans.stream()
+                .flatMap(plan -> plan.of(ChangePlan.Kind.CHANGE).stream()
+                        .map(step -> (plans.size() > 1 ? plan.to().namespace() + "/" : "") + step.key()))
+                .toList();
+        if (!conflicts.isEmpty()) {
+            throw new CliFailure(
+                    ExitCode.CONFLICT,
+                    conflicts.size() + " keys have different values: " + Table.some(conflicts)
+                            + "; nothing was changed. Use --on-conflict overwrite or --on-conflict skip");
+        }
+    }
+
+    /** How many items were read, how many keys there are now, and why it is not the same. */
+    private void tell(Incoming one, LiveValues before, JsonNode done) {
+        Set<String> keys = new HashSet<>(before.byKey().keySet());
+        keys.addAll(one.values().keySet());
+        ((ObjectNode) done).put("items", one.items()).put("keys", keys.size());
+        if (asJson()) {
+            return;
+        }
+        int others = keys.size() - one.values().size();
+        List<String> remarks = new ArrayList<>(one.remarks());
+        if (others > 0) {
+            remarks.add(others + " of them already existed and are not part of the import");
+        }
+        out().println(Table.printable(one.items() + (one.items() == 1 ? " item" : " items") + " read, " + one.to()
+                + (options.isDryRun() ? " would have " : " has ") + keys.size() + (keys.size() == 1 ? " key" : " keys")
+                + (remarks.isEmpty() ? "" : ": " + String.join("; ", remarks))));
+    }
+
+    /** With a slash behind it, so that keys don't run into its name. */
+    static KeyName folder(String text) {
+        KeyName name = KeyName.parsePrefix(text);
+        return name.key().isEmpty() || name.key().endsWith("/")
+                ? name
+                : new KeyName(name.namespace(), name.key() + "/");
+    }
+
+    private void tellLeftOut(GivenFiles given) {
+        if (!given.leftOut().isEmpty()) {
+            say("skipped: " + Table.some(given.leftOut()));
+        }
+    }
+
+    /** Adds them to those that the namespace has. Says so if the caller may publish values, but not set formats. */
+    private void setFormats(ApiClient client, KeyName namespace, Map<String, String> formats)
+            throws InterruptedException {
+        String path = namespace.ofNamespace() + "/formats";
+        try {
+            ObjectNode settings = client.get(path).deepCopy();
+            ObjectNode keys = settings.withObjectProperty("keys");
+            formats.forEach((key, format) -> keys.withObjectProperty(key).put("format", format));
+            client.sendJson("PUT", path, settings);
+        } catch (CliFailure e) {
+            say("WARNING: imported the values, but cannot set the formats of " + formats.size() + " keys, such as '"
+                    + formats.keySet().iterator().next() + "': " + e.getMessage()
+                    + "; set them with 'latchkey formats'");
+        }
+    }
+}

@@ -1,0 +1,201 @@
+package io.latchkey.cli.locks;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.latchkey.cli.support.ApiClient;
+import io.latchkey.cli.support.CliFailure;
+import io.latchkey.cli.support.DurationText;
+import io.latchkey.cli.support.ExitCode;
+import io.latchkey.cli.support.PrintingCommand;
+import io.latchkey.cli.support.Table;
+import io.latchkey.client.ConnectionState;
+import io.latchkey.client.LatchkeyException;
+import io.latchkey.client.LeaderElection;
+import io.latchkey.client.Leadership;
+import io.latchkey.client.LockClient;
+import io.latchkey.client.LockInfo;
+import io.latchkey.client.LossReason;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "elect",
+        description = {
+            "Run a command as the elected leader, or observe an election.",
+            "",
+            "Candidates are elected in FIFO order. Leadership ends when the command exits.",
+            "",
+            "COMMAND receives the election name in $$LATCHKEY_ELECTION, and the epoch, which increases with each"
+                    + " leader, in $$LATCHKEY_EPOCH and $$LATCHKEY_FENCING_TOKEN.",
+            ""
+        },
+        footer = {
+            "  latchkey elect scheduler -- ./scheduler.sh",
+            "  latchkey elect scheduler --rejoin -- ./run.sh   rejoin after losing leadership",
+            "  latchkey elect scheduler -- sh -c 'exec ./write --epoch $LATCHKEY_EPOCH'",
+            "  latchkey elect scheduler --observe              print the leader and each change",
+            "  latchkey elect scheduler --observe -o json      one JSON object per line",
+            "",
+            "Exit codes: COMMAND's own, or 1 cannot run COMMAND, 2 usage error, 5 no server reachable, 7"
+                    + " leadership lost (without --rejoin)."
+        })
+public final class ElectCommand extends PrintingCommand {
+    private static final long PAUSE_MILLIS = 1_000;
+
+    @Mixin
+    private final GuardedRunOptions holding = new GuardedRunOptions();
+
+    @Parameters(index = "0", paramLabel = "NAME", description = "Election name.")
+    private String name = "";
+
+    @Parameters(
+            index = "1..*",
+            arity = "0..*",
+            paramLabel = "COMMAND",
+            description = "The command and its arguments, after --.")
+    private List<String> command = List.of();
+
+    @Option(
+            names = "--rejoin",
+            description = "Rejoin the election after losing leadership or the connection, instead of exiting.")
+    private boolean rejoin;
+
+    @Option(
+            names = "--timeout",
+            paramLabel = "TIME",
+            converter = DurationText.class,
+            description =
+                    "Timeout for the initial connection, such as 60s. Default: half of --session, and at least 5s.")
+    private Duration timeout = Duration.ZERO;
+
+    @Option(
+            names = "--observe",
+            description = "Print the leader and each change until interrupted, without joining the election.")
+    private boolean observe;
+
+    @Override
+    protected int run() throws InterruptedException {
+        if (observe && (rejoin || !command.isEmpty())) {
+            throw misused("--observe cannot be combined with a command or --rejoin");
+        }
+        if (!observe && command.isEmpty()) {
+            throw misused("specify a command after --, or use --observe to show the leader");
+        }
+        GuardedRunOptions.checkName(name);
+        try (LockClient client = holding.connect(timeout, this::say);
+                GuardedRun runs = new GuardedRun(client, holding, this::say)) {
+            return observe ? observe(client, runs) : campaign(client, runs);
+        } catch (LatchkeyException e) {
+            throw GuardedRunOptions.unavailable(e);
+        } catch (IllegalArgumentException e) {
+            throw new CliFailure(ExitCode.USAGE, String.valueOf(e.getMessage()));
+        }
+    }
+
+    private int campaign(LockClient client, GuardedRun runs) throws InterruptedException {
+        while (true) {
+            try (LeaderElection election = client.election(name).throughOutages()) {
+                int exitCode = runs.run(
+                        command, held(election.campaign().toCompletableFuture().get()));
+                if (!rejoin || exitCode != ExitCode.LOST) {
+                    return exitCode;
+                }
+            } catch (ExecutionException e) {
+                if (runs.ending()) {
+                    return ExitCode.INTERRUPTED;
+                }
+                if (!rejoin || !(e.getCause() instanceof LatchkeyException failure)) {
+                    throw GuardedRunOptions.unavailable(e.getCause() == null ? e : e.getCause());
+                }
+                say(failure.getMessage() + "; rejoining the election");
+                TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
+            }
+        }
+    }
+
+    private GuardedRun.Held held(Leadership leadership) {
+        String epoch = String.valueOf(leadership.epoch().zxid());
+        CompletableFuture<LossReason> lost = new CompletableFuture<>();
+        leadership.onLost(lost::complete, Runnable::run);
+        return new GuardedRun.Held(
+                "the leadership of " + name,
+                Map.of("LATCHKEY_ELECTION", name, "LATCHKEY_EPOCH", epoch, "LATCHKEY_FENCING_TOKEN", epoch),
+                lost,
+                leadership::resign);
+    }
+
+    /**
+     * Prints who leads, until this process is ended. Asks when the servers report a change, and repeatedly while there
+     * is no connection.
+     */
+    private int observe(LockClient client, GuardedRun runs) throws InterruptedException {
+        Semaphore news = new Semaphore(0);
+        LeaderElection election = client.election(name);
+        var unused = election.observe(leader -> news.release(), Runnable::run);
+        long shown = -1;
+        boolean troubled = false;
+        while (true) {
+            try {
+                Optional<LockInfo.Entry> leader =
+                        election.leader().toCompletableFuture().get();
+                long epoch = leader.map(entry -> entry.token().zxid()).orElse(0L);
+                if (epoch != shown) {
+                    show(leader.orElse(null));
+                    shown = epoch;
+                }
+                troubled = false;
+            } catch (ExecutionException e) {
+                if (!troubled && !runs.ending()) {
+                    say("cannot determine the leader: " + (e.getCause() == null ? e : e.getCause()).getMessage());
+                }
+                troubled = true;
+            }
+            awaitNews(client, news, troubled);
+        }
+    }
+
+    private static void awaitNews(LockClient client, Semaphore news, boolean troubled) throws InterruptedException {
+        boolean due = false;
+        while (!due) {
+            due = news.tryAcquire(PAUSE_MILLIS, TimeUnit.MILLISECONDS)
+                    || troubled
+                    || client.state() != ConnectionState.CONNECTED;
+        }
+        news.drainPermits();
+    }
+
+    private void show(LockInfo.@Nullable Entry leader) {
+        if (asJson()) {
+            ObjectNode line = ApiClient.object();
+            line.put("election", name);
+            if (leader == null) {
+                line.putNull("leader");
+            } else {
+                line.putObject("leader")
+                        .put("owner", leader.owner())
+                        .put("epoch", String.valueOf(leader.token().zxid()))
+                        .put("sinceMs", leader.since().toEpochMilli())
+                        .put("session", "0x" + Long.toHexString(leader.sessionId()));
+            }
+            out().println(line);
+        } else if (leader == null) {
+            out().println(Table.time(Instant.now().toEpochMilli()) + "  " + Table.printable(name) + " has no leader");
+        } else {
+            out().println(Table.printable(Table.time(Instant.now().toEpochMilli()) + "  " + leader.owner() + " leads "
+                    + name + ", epoch " + leader.token().zxid() + ", candidate since "
+                    + Table.time(leader.since().toEpochMilli())));
+        }
+        expectReader();
+    }
+}

@@ -1,0 +1,373 @@
+package io.latchkey.cli.locks;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.latchkey.cli.support.AdministratingCommand.AdminKeyOption;
+import io.latchkey.cli.support.ApiClient;
+import io.latchkey.cli.support.ApiCommand;
+import io.latchkey.cli.support.ChangeStream;
+import io.latchkey.cli.support.CliFailure;
+import io.latchkey.cli.support.DurationText;
+import io.latchkey.cli.support.ExitCode;
+import io.latchkey.cli.support.KeyName;
+import io.latchkey.cli.support.Table;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Help.Ansi;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "locks",
+        description = "List locks with their holders and waiters, or show the queue of one lock.",
+        footer = {
+            "  latchkey locks                       list locks, most contended first",
+            "  latchkey locks orders/42             show the holder and waiters in queue order",
+            "  latchkey locks --election scheduler  list the candidates of an election",
+            "  latchkey locks /app/curator/mutex    show a Curator or kazoo lock by its znode path",
+            "  latchkey locks --watch               print the list after every change",
+            "  latchkey locks --deadlocks           list certain and possible deadlocks",
+            "  latchkey locks deploy --force-release --reason 'host lost its power'",
+            "  latchkey locks -o json | jq -r '.locks[] | select(.waiting > 10) | .name'"
+        })
+public final class LocksCommand extends ApiCommand {
+    private static final String CLEAR = "\033[H\033[2J";
+    private static final long PAUSE_MILLIS = 1_000;
+    /**
+     * The node that answers may lag behind the node that has told of a change. So it must answer with everything that
+     * was committed.
+     */
+    private static final String NEWEST = "&consistency=linearizable";
+
+    @Parameters(arity = "0..1", paramLabel = "NAME", description = "Lock name, or a znode path starting with /.")
+    private @Nullable String name;
+
+    @Option(names = "--election", description = "Treat NAME as the name of an election.")
+    private boolean election;
+
+    @Option(
+            names = "--order",
+            paramLabel = "WHAT",
+            defaultValue = "waiting",
+            description = "Sort order: ${COMPLETION-CANDIDATES}. Default: ${DEFAULT-VALUE}.")
+    private Order order = Order.waiting;
+
+    @Option(
+            names = "--limit",
+            paramLabel = "N",
+            defaultValue = "100",
+            description =
+                    "Maximum number of locks or queue entries to show, from 1 to 1000. Default: ${DEFAULT-VALUE}.")
+    private int limit = 100;
+
+    @Option(names = "--deadlocks", description = "List certain and possible deadlocks.")
+    private boolean deadlocks;
+
+    @Option(names = "--watch", description = "Print again after every change, until interrupted.")
+    private boolean watch;
+
+    @Mixin
+    private final ForcedReleaseRequest forcing = new ForcedReleaseRequest();
+
+    /** With {@code --watch}. */
+    private JsonNode shown = MissingNode.getInstance();
+
+    /** Whether no node could answer the last time. */
+    private boolean troubled;
+
+    /** Which locks come first. */
+    enum Order {
+        /** Locks with the longest queues first. */
+        waiting,
+        /** Sorted by name. */
+        name
+    }
+
+    @Override
+    protected Answer answer() throws InterruptedException {
+        if (election && name == null) {
+            throw misused("--election requires NAME");
+        }
+        if (limit < 1 || limit > 1_000) {
+            throw misused("--limit must be between 1 and 1000, but is " + limit);
+        }
+        if (deadlocks && (name != null || watch || forcing.wanted)) {
+            throw misused("--deadlocks cannot be combined with NAME, --watch or --force-release");
+        }
+        String problem = forcing.problem(name, watch);
+        if (problem != null) {
+            throw misused(problem);
+        }
+        if (deadlocks) {
+            return deadlocks(client().get("/locks/deadlocks"));
+        }
+        String address = address();
+        if (forcing.wanted) {
+            return forceRelease(address);
+        }
+        if (!watch) {
+            print(client().get(address));
+            return Answer.NONE;
+        }
+        return follow(address);
+    }
+
+    private Answer forceRelease(String address) throws InterruptedException {
+        JsonNode lock = client().get(address).path("locks").path(0);
+        if (lock.isMissingNode()) {
+            throw new CliFailure(ExitCode.NOT_FOUND, free(name));
+        }
+        JsonNode entry = forcing.choose(lock, String.valueOf(name));
+        String whom = holder(entry) + " (token " + entry.path("token").asText() + ")";
+        if (!forcing.confirmed) {
+            confirm("force-release " + name + ", held by " + whom
+                    + "? The next waiter acquires it immediately, even if the holder is still running.");
+        }
+        JsonNode done = forcing.send(client(), lock, entry);
+        return new Answer(done, "force-released " + name + "; the previous holder " + whom + " may still be running");
+    }
+
+    private static String free(@Nullable String name) {
+        return "'" + name + "' is free: it has no holder and no waiters";
+    }
+
+    private String address() {
+        String wanted = name;
+        if (wanted == null) {
+            return "/locks?places=1&order=" + order + "&limit=" + limit;
+        }
+        String root = election ? "/elections/" : "/locks/";
+        return "/locks?path=" + KeyName.encode(wanted.startsWith("/") ? wanted : root + wanted) + "&places=" + limit;
+    }
+
+    private void again(JsonNode answer) {
+        if (asJson()) {
+            out().println(answer); // one line each
+        } else {
+            if (Ansi.AUTO.enabled()) {
+                out().print(CLEAR);
+            }
+            out().println(Table.time(answer.path("nowMs")));
+            print(answer);
+        }
+        expectReader();
+    }
+
+    private void print(JsonNode answer) {
+        if (asJson()) {
+            printJson(answer);
+        } else if (name == null) {
+            printAll(answer);
+        } else if (answer.path("locks").isEmpty()) {
+            out().println(Table.printable(free(name)));
+        } else {
+            printOne(answer.path("locks").path(0), answer.path("nowMs").asLong());
+        }
+    }
+
+    private void printAll(JsonNode answer) {
+        if (answer.path("locks").isEmpty()) {
+            out().println("no locks are in use");
+            return;
+        }
+        Table table = new Table("LOCK", "KIND", "HELD BY", "SINCE", "WAITING");
+        for (JsonNode lock : answer.path("locks")) {
+            JsonNode first = lock.path("holders").path(0);
+            int others = lock.path("held").asInt() - 1;
+            table.row(
+                    lock.path("name").asText(),
+                    lock.path("kind").asText().toLowerCase(Locale.ROOT),
+                    holder(first) + (others > 0 ? " and " + others + " more" : ""),
+                    Table.time(first.path(first.path("heldSinceMs").isNumber() ? "heldSinceMs" : "sinceMs")),
+                    lock.path("waiting").asText());
+        }
+        table.print(out());
+        int certain = answer.path("certainDeadlocks").asInt();
+        sayDeadlocks(certain, "deadlock");
+        sayDeadlocks(answer.path("deadlocks").asInt() - certain, "possible deadlock");
+        int total = answer.path("total").asInt();
+        if (total > answer.path("locks").size()) {
+            say("showing " + answer.path("locks").size() + " of " + total + " locks; use --limit to show more");
+        }
+    }
+
+    private void printOne(JsonNode lock, long nowMs) {
+        Table table = new Table("PLACE", "MODE", "OWNER", "SESSION", "TOKEN", "QUEUED", "AGE", "GRANTED");
+        lock.path("holders").forEach(holder -> row(table, "holds", holder, nowMs));
+        int place = 1;
+        for (JsonNode waiting : lock.path("queue")) {
+            row(table, String.valueOf(place++), waiting, nowMs);
+        }
+        table.print(out());
+        int more = lock.path("waiting").asInt() - lock.path("queue").size();
+        if (more > 0) {
+            say(more + " more waiters; use --limit to show them");
+        }
+        if (lock.path("mixed").asBoolean()) {
+            say(
+                    "kazoo and other clients share this lock; mutual exclusion is not guaranteed unless the kazoo lock is created with extra_lock_patterns=[\"-lock-\", \"__WRIT__\", \"__READ__\"]");
+        }
+    }
+
+    private void sayDeadlocks(int count, String kind) {
+        if (count > 0) {
+            say(count + " " + kind + (count == 1 ? "" : "s") + ": see latchkey locks --deadlocks");
+        }
+    }
+
+    private static Answer deadlocks(JsonNode answer) {
+        List<String> lines = new ArrayList<>();
+        for (JsonNode deadlock : answer.path("deadlocks")) {
+            lines.add(Table.printable(Table.time(deadlock.path("sinceMs")) + "  "
+                    + (deadlock.path("certain").asBoolean() ? "deadlock: " : "possible deadlock: ")
+                    + deadlock.path("text").asText()));
+        }
+        return new Answer(answer, lines.isEmpty() ? List.of("no deadlocks") : lines);
+    }
+
+    private static void row(Table table, String place, JsonNode entry, long nowMs) {
+        table.row(
+                place,
+                entry.path("mode").asText().toLowerCase(Locale.ROOT),
+                entry.path("owner").asText(),
+                entry.path("session").asText(),
+                entry.path("token").asText(),
+                Table.time(entry.path("sinceMs")),
+                DurationText.of(nowMs - entry.path("sinceMs").asLong()),
+                Table.time(entry.path("heldSinceMs")));
+    }
+
+    private static String holder(JsonNode entry) {
+        String owner = entry.path("owner").asText();
+        return owner.isEmpty() ? "session " + entry.path("session").asText() : owner;
+    }
+
+    /** Shows the locks, and again whenever one has changed. A node tells when any has. Ends with the thread. */
+    private Answer follow(String address) throws InterruptedException {
+        shown = client().get(address);
+        again(shown);
+        ChangeStream events = new ChangeStream(client(), "/locks/events", this::note);
+        while (true) {
+            events.follow(event -> !event.type().equals("locks") || look(address + NEWEST));
+            TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS); // then opens a new stream, which begins with an event
+        }
+    }
+
+    private void note(String text) {
+        if (!troubled) {
+            say(text);
+        }
+    }
+
+    /** Shows the locks if they have changed. False if no node can answer. */
+    private boolean look(String address) {
+        try {
+            JsonNode answer = client().get(address);
+            if (troubled || !answer.path("locks").equals(shown.path("locks"))) {
+                again(answer);
+                shown = answer;
+            }
+            troubled = false;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        } catch (CliFailure e) {
+            if (e.exitCode() != ExitCode.UNAVAILABLE) {
+                throw e;
+            }
+            note(e.getMessage() + "; retrying every second");
+            troubled = true;
+        }
+        return !troubled;
+    }
+
+    /** Options of {@code latchkey locks} that take a lock away from its holder. */
+    private static final class ForcedReleaseRequest {
+        @Option(
+                names = "--force-release",
+                description = "Force-release the lock and notify its holder of the loss. Requires --reason.")
+        private boolean wanted;
+
+        @Option(
+                names = "--reason",
+                paramLabel = "TEXT",
+                description = "Reason for the forced release, recorded with the author. 1 to 500 characters.")
+        private String reason = "";
+
+        @Option(
+                names = "--token",
+                paramLabel = "N",
+                description = "Fencing token of the entry to remove, if it is a waiter or one of several readers.")
+        private @Nullable String token;
+
+        @Option(
+                names = "--author",
+                paramLabel = "NAME",
+                description = "Author to record. Default: $$LATCHKEY_AUTHOR, then the current user name.")
+        private String author = "";
+
+        @Option(
+                names = {"-y", "--yes"},
+                description = "Do not prompt for confirmation.")
+        private boolean confirmed;
+
+        @Mixin
+        private final AdminKeyOption adminKey = new AdminKeyOption();
+
+        /** What is wrong with these options; null if nothing is. */
+        @Nullable
+        String problem(@Nullable String name, boolean watch) {
+            if (!wanted) {
+                return reason.isEmpty() && token == null && !confirmed
+                        ? null
+                        : "--reason, --token and --yes require --force-release";
+            } else if (name == null) {
+                return "--force-release requires the NAME of a lock";
+            } else if (watch) {
+                return "--force-release and --watch are mutually exclusive";
+            }
+            if (reason.isBlank()) {
+                return "--force-release requires --reason TEXT, which is recorded with your name";
+            }
+            return author.isBlank() ? "--force-release requires --author, which is recorded with the reason" : null;
+        }
+
+        /** The entry that the options mean, among those in an answer of the API. */
+        JsonNode choose(JsonNode lock, String name) {
+            String wantedToken = token;
+            if (wantedToken == null) {
+                if (lock.path("held").asInt() > 1) {
+                    throw new CliFailure(
+                            ExitCode.USAGE,
+                            name + " is held by several readers; select one with --token (see latchkey locks NAME)");
+                }
+                return lock.path("holders").path(0);
+            }
+            for (String side : new String[] {"holders", "queue"}) {
+                for (JsonNode entry : lock.path(side)) {
+                    if (entry.path("token").asText().equals(wantedToken)) {
+                        return entry;
+                    }
+                }
+            }
+            throw new CliFailure(
+                    ExitCode.NOT_FOUND, "fencing token " + wantedToken + " not found in the queue of " + name);
+        }
+
+        JsonNode send(ApiClient client, JsonNode lock, JsonNode entry) throws InterruptedException {
+            ObjectNode body = ApiClient.object().put("reason", reason);
+            body.set("path", lock.path("path"));
+            body.set("entry", entry.path("entry"));
+            body.set("token", entry.path("token"));
+            Map<String, String> by = Map.of("Latchkey-Author", KeyName.encode(author));
+            return adminKey.send(client, "POST", "/locks/forced-releases", by, body);
+        }
+    }
+}

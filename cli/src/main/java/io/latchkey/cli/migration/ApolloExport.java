@@ -1,0 +1,193 @@
+package io.latchkey.cli.migration;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import io.latchkey.cli.support.ApiClient;
+import io.latchkey.cli.support.CliFailure;
+import io.latchkey.server.settings.FileTrouble;
+import java.io.IOException;
+import java.io.StringReader;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Reads what Apollo's portal has exported: all of it, one application, or one namespace. */
+public final class ApolloExport {
+    private static final String METADATA = ".metadata";
+    /** {@code OWNER/APPLICATION/ENVIRONMENT/APPLICATION+CLUSTER+NAMESPACE}; the folders are missing in a lone file. */
+    private static final Pattern FILE = Pattern.compile("(?:(?:.*/)?([^/]+)/)?([^/+]+)\\+([^/+]+)\\+([^/]+)");
+
+    private static final Pattern IN_FOLDERS = Pattern.compile("(?:.*/)?([^/+]+)/[^/+]+/\\1\\+[^/+]+\\+[^/]+");
+    private static final String PROPERTIES = ".properties";
+    /** Behind what an editor, or a chat, may have put before it. */
+    private static final Pattern DAMAGED = Pattern.compile("(?:\\s|`|json|//.*+)*+\\[\\s*+\\{");
+
+    private ApolloExport() {}
+
+    /** Whether these files can be nothing else. */
+    public static boolean isOne(SortedMap<String, byte[]> files) {
+        return files.keySet().stream().anyMatch(path -> IN_FOLDERS.matcher(path).matches())
+                || (!files.isEmpty()
+                        && files.entrySet().stream()
+                                .allMatch(file -> ApolloItems.read(file.getKey(), file.getValue()) != null));
+    }
+
+    /** @param leftOut is told of files that are no namespaces */
+    public static List<ApolloNamespace> read(SortedMap<String, byte[]> files, Consumer<String> leftOut) {
+        Map<String, String> owners = owners(files);
+        List<ApolloNamespace> namespaces = new ArrayList<>();
+        files.forEach((path, content) -> {
+            Matcher parts = FILE.matcher(path);
+            if (path.endsWith(METADATA)) {
+                return;
+            } else if (parts.matches()) {
+                String name = name(parts.group(4));
+                String environment = parts.group(1) == null ? "" : parts.group(1);
+                String owner = owners.getOrDefault(parts.group(2) + "+" + name, owners.getOrDefault(name, ""));
+                namespaces.add(new ApolloNamespace(
+                        parts.group(2), environment, parts.group(3), name, owner, items(path, name, content)));
+            } else if (files.size() == 1 || ApolloItems.read(path, content) != null) {
+                String name = name(path.substring(path.lastIndexOf('/') + 1));
+                namespaces.add(new ApolloNamespace("", "", "", name, "", items(path, name, content)));
+            } else {
+                leftOut.accept(path);
+            }
+        });
+        return namespaces;
+    }
+
+    private static String name(String file) {
+        return file.endsWith(PROPERTIES) ? file.substring(0, file.length() - PROPERTIES.length()) : file;
+    }
+
+    /**
+     * The applications that share namespaces, by the names of these. Empty for {@code APPLICATION+NAMESPACE}, which
+     * that application has for itself.
+     */
+    private static Map<String, String> owners(SortedMap<String, byte[]> files) {
+        Map<String, String> owners = new TreeMap<>();
+        files.forEach((path, content) -> {
+            if (path.endsWith(".appnamespace" + METADATA)) {
+                try {
+                    JsonNode one = ApiClient.JSON.readTree(content);
+                    String application = one.path("appId").asText();
+                    String name = one.path("name").asText();
+                    boolean isShared = one.path("isPublic").asBoolean();
+                    owners.put(isShared ? name : application + "+" + name, isShared ? application : "");
+                } catch (IOException e) {
+                    throw unreadable(
+                            path, e instanceof JsonProcessingException json ? json.getOriginalMessage() : "" + e);
+                }
+            }
+        });
+        return owners;
+    }
+
+    private static Map<String, String> items(String path, String name, byte[] content) {
+        Map<String, String> items = ApolloItems.read(path, content);
+        if (items != null) {
+            return items;
+        }
+        // before version 2, files are what they are called
+        String text;
+        try {
+            text = StandardCharsets.UTF_8
+                    .newDecoder()
+                    .decode(ByteBuffer.wrap(content))
+                    .toString()
+                    .replaceFirst("^\uFEFF", "");
+        } catch (CharacterCodingException e) {
+            throw unreadable(path, FileTrouble.why(e) + "; save it as UTF-8");
+        }
+        if (!ApolloItems.isDocument(name) && DAMAGED.matcher(text).lookingAt()) {
+            throw unreadable(path, "the item list is not valid JSON; export it again");
+        }
+        if (ApolloItems.isDocument(name)) {
+            return text.isEmpty() ? Map.of() : Map.of(ApolloItems.CONTENT, text);
+        }
+        Properties read = new Properties();
+        try {
+            read.load(new StringReader(text));
+        } catch (IOException | IllegalArgumentException e) {
+            throw unreadable(path, String.valueOf(e.getMessage()));
+        }
+        Map<String, String> properties = new TreeMap<>();
+        read.stringPropertyNames().forEach(key -> properties.put(key, read.getProperty(key, "")));
+        return properties;
+    }
+
+    private static CliFailure unreadable(String path, String why) {
+        return new CliFailure("cannot read " + path + ": " + why + "; nothing was changed");
+    }
+
+    /**
+     * The items of a namespace. Since version 2, Apollo's portal writes them as a list in JSON into a file that is
+     * called {@code application.properties} or {@code rules.yml} all the same.
+     */
+    public static final class ApolloItems {
+        /** The item of a namespace that is a document. */
+        static final String CONTENT = "content";
+
+        private static final String PROPERTIES = ".properties";
+        private static final Pattern DOCUMENT = Pattern.compile("(?i).*\\.(ya?ml|json|xml|txt)");
+
+        private ApolloItems() {}
+
+        /** Whether a namespace of that name is one document. */
+        static boolean isDocument(String name) {
+            return DOCUMENT.matcher(name).matches();
+        }
+
+        /** Null if the file holds something else than a list of items. */
+        public static @Nullable Map<String, String> read(String file, byte[] content) {
+            int first = 0;
+            while (first < content.length && content[first] <= ' ' && content[first] >= 0) {
+                first++;
+            }
+            if (first == content.length || content[first] != '[') {
+                return null;
+            }
+            try {
+                JsonNode list = ApiClient.JSON.readTree(new String(content, StandardCharsets.UTF_8));
+                return isItems(file, list) ? items(list) : null;
+            } catch (JsonProcessingException e) {
+                return null;
+            }
+        }
+
+        /** A document of JSON may be such a list by itself, so that it takes more than keys to be one of items. */
+        private static boolean isItems(String file, JsonNode list) {
+            boolean hasKeys = true;
+            boolean isOfApollo = file.endsWith(PROPERTIES);
+            for (JsonNode item : list) {
+                hasKeys &= item.has("key");
+                isOfApollo |= item.has("namespaceId")
+                        || (list.size() == 1 && item.path("key").asText().equals(CONTENT) && !file.endsWith(".json"));
+            }
+            return hasKeys && isOfApollo;
+        }
+
+        /** Those without a key are comments and empty lines. */
+        private static Map<String, String> items(JsonNode list) {
+            Map<String, String> items = new LinkedHashMap<>();
+            for (JsonNode item : list) {
+                String key = item.path("key").asText("");
+                if (!key.isEmpty()) {
+                    items.put(key, item.path("value").asText(""));
+                }
+            }
+            return items;
+        }
+    }
+}

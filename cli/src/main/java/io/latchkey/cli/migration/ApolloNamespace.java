@@ -1,0 +1,179 @@
+package io.latchkey.cli.migration;
+
+import io.latchkey.cli.support.KeyName;
+import io.latchkey.cli.support.Table;
+import io.latchkey.server.config.ConfigKey;
+import io.latchkey.server.config.ValueFormat;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A namespace as Apollo has it.
+ *
+ * @param application empty if the export does not tell, as the two after it
+ * @param name        as applications ask for it
+ * @param owner       the application that shares the namespace of that name with all others; empty if there is none
+ * @param items       a document has one, {@code content}
+ */
+public record ApolloNamespace(
+        String application, String environment, String cluster, String name, String owner, Map<String, String> items) {
+    private static final String APPLICATION = "application";
+    private static final String DEFAULT_CLUSTER = "default";
+
+    /** As people name it, for {@code --below}. */
+    String path() {
+        return Stream.of(application, environment, cluster, name)
+                .filter(part -> !part.isEmpty())
+                .collect(Collectors.joining("/"));
+    }
+
+    /** Whether all applications may have it. */
+    boolean isShared() {
+        return !owner.isEmpty() && owner.equals(application);
+    }
+
+    ApolloNamespace with(Map<String, String> others) {
+        return new ApolloNamespace(application, environment, cluster, name, owner, others);
+    }
+
+    boolean isInDefaultCluster() {
+        return cluster.isEmpty() || cluster.equals(DEFAULT_CLUSTER);
+    }
+
+    /**
+     * Where its applications look for it.
+     *
+     * @param base our namespace of the application
+     */
+    String place(String base) {
+        return isShared()
+                ? name
+                : base + (isInDefaultCluster() ? "" : "-" + cluster) + (name.equals(APPLICATION) ? "" : "+" + name);
+    }
+
+    Incoming incoming(String namespace) {
+        KeyName to = KeyName.parsePrefix(namespace);
+        if (ApolloExport.ApolloItems.isDocument(name)) {
+            SortedMap<String, byte[]> document = new TreeMap<>();
+            String text = items.get(ApolloExport.ApolloItems.CONTENT);
+            if (text != null) {
+                document.put(name, text.getBytes(StandardCharsets.UTF_8));
+            }
+            return new Incoming(to, document, document.size(), List.of(), Map.of());
+        }
+        ItemKeys keys = ItemKeys.of(items);
+        List<String> remarks = new ArrayList<>();
+        if (!keys.inFile().isEmpty()) {
+            remarks.add(keys.inFile().size() + " items are stored in " + ItemKeys.FILE
+                    + " because their names are not valid keys: " + Table.some(keys.inFile()));
+        }
+        if (!keys.leftOut().isEmpty()) {
+            remarks.add("skipped because they have an effect only inside files: " + Table.some(keys.leftOut()));
+        }
+        return new Incoming(to, keys.values(), items.size(), remarks, Map.of());
+    }
+
+    /**
+     * Items, which are names and texts, as keys that give applications the same names and texts. Not each name can be a
+     * key, and not each key means its name: {@code a/b} is a folder, and {@code quartz.properties} a file. Such items
+     * go together into a file, in which any name can stand.
+     *
+     * @param values  by key
+     * @param inFile  names of the items in {@link #FILE}
+     * @param leftOut names of those that no application would get, since they say something within files
+     */
+    static record ItemKeys(SortedMap<String, byte[]> values, List<String> inFile, List<String> leftOut) {
+        static final String FILE = "application.properties";
+
+        private static final Pattern WITHIN_FILES =
+                Pattern.compile("spring\\.config\\.activate\\..*|spring\\.profiles(\\[.*)?");
+        /** Of such a value, applications don't get the line end. */
+        private static final Pattern LINE = Pattern.compile("[^\\r\\n]*[\\r\\n]+");
+
+        static ItemKeys of(Map<String, String> items) {
+            List<String> leftOut = items.keySet().stream()
+                    .filter(name -> WITHIN_FILES
+                            .matcher(name.replaceAll("[-_]", "").toLowerCase(Locale.ROOT))
+                            .matches())
+                    .toList();
+            // a list is read whole: from the file, or from keys
+            Set<String> lists = items.entrySet().stream()
+                    .filter(item -> !isKey(item.getKey(), item.getValue()))
+                    .map(item -> list(item.getKey()))
+                    .collect(Collectors.toSet());
+            SortedMap<String, byte[]> values = new TreeMap<>();
+            List<String> inFile = new ArrayList<>();
+            StringBuilder file = new StringBuilder();
+            Set<String> names = new TreeSet<>(items.keySet());
+            leftOut.forEach(names::remove);
+            for (String name : names) {
+                String value = items.getOrDefault(name, "");
+                if (lists.contains(list(name))) {
+                    inFile.add(name);
+                    file.append(line(name, value));
+                } else {
+                    values.put(name, value.getBytes(StandardCharsets.UTF_8));
+                }
+            }
+            if (!inFile.isEmpty()) {
+                values.put(FILE, file.toString().getBytes(StandardCharsets.UTF_8));
+            }
+            return new ItemKeys(values, inFile, leftOut);
+        }
+
+        private static String list(String name) {
+            int place = name.indexOf('[');
+            return place < 0 ? name : name.substring(0, place);
+        }
+
+        private static boolean isKey(String name, String value) {
+            return !name.contains("/")
+                    && !name.equals(".value") // stands for a folder where keys are files
+                    && new ConfigKey("n", name).problem() == null
+                    && ValueFormat.ofKey(name) == ValueFormat.ANY
+                    && !LINE.matcher(value).matches()
+                    && !value.startsWith("\uFEFF")
+                    && new String(value.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8).equals(value);
+        }
+
+        /** A line of a file of properties, in UTF-8. */
+        private static String line(String name, String value) {
+            StringBuilder line = new StringBuilder();
+            escape(name, true, line);
+            line.append('=');
+            escape(value, false, line);
+            return line.append('\n').toString();
+        }
+
+        private static void escape(String text, boolean isName, StringBuilder line) {
+            for (int i = 0; i < text.length(); i++) {
+                char c = text.charAt(i);
+                switch (c) {
+                    case '\\' -> line.append("\\\\");
+                    case '\n' -> line.append("\\n");
+                    case '\r' -> line.append("\\r");
+                    case '\t' -> line.append("\\t");
+                    case ' ' -> line.append(isName || i == 0 ? "\\ " : " ");
+                    case '=', ':', '#', '!' -> line.append(isName ? "\\" : "").append(c);
+                    default -> {
+                        if (c < ' ' || c == '\uFEFF' || Character.isSurrogate(c)) {
+                            line.append(String.format("\\u%04x", (int) c));
+                        } else {
+                            line.append(c);
+                        }
+                    }
+                }
+            }
+        }
+    }
+}

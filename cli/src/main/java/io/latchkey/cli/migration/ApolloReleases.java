@@ -1,0 +1,94 @@
+package io.latchkey.cli.migration;
+
+import com.fasterxml.jackson.core.type.TypeReference;
+import io.latchkey.cli.support.ApiClient;
+import io.latchkey.cli.support.CliFailure;
+import io.latchkey.cli.support.ExitCode;
+import io.latchkey.cli.support.KeyName;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** What applications have, as Apollo's config service tells it: an export has edits too that nobody has released. */
+public final class ApolloReleases {
+    private static final Duration WAIT = Duration.ofSeconds(15);
+    private static final int OK = 200;
+    private static final int NOT_FOUND = 404;
+
+    private final HttpClient http = HttpClient.newBuilder()
+            .version(HttpClient.Version.HTTP_1_1)
+            .connectTimeout(WAIT)
+            .build();
+    private final String service;
+
+    public ApolloReleases(URI service) {
+        this.service = service.toString().replaceAll("/+$", "");
+    }
+
+    /** @param say is told of each namespace that is not as it was exported */
+    public ApolloNamespace released(ApolloNamespace exported, Consumer<String> say) throws InterruptedException {
+        if (exported.application().isEmpty()) {
+            throw new CliFailure(
+                    ExitCode.USAGE,
+                    "the file does not name its application, so its releases cannot be queried; --released requires the"
+                            + " zip archive exported by Apollo's portal");
+        }
+        Map<String, String> released = ask(exported.application(), exported);
+        if (!exported.owner().isEmpty() && !exported.isShared()) {
+            // the service answers with what all have, under the values of the application's own
+            ask(exported.owner(), exported).forEach((name, value) -> {
+                if (!value.equals(exported.items().get(name))) {
+                    released.remove(name, value);
+                }
+            });
+        }
+        long different = Stream.concat(exported.items().keySet().stream(), released.keySet().stream())
+                .distinct()
+                .filter(name -> !released.getOrDefault(name, "\0")
+                        .equals(exported.items().getOrDefault(name, "\0")))
+                .count();
+        if (different > 0) {
+            say.accept(exported.path() + ": skipped " + different + " unreleased"
+                    + (different == 1 ? " edit" : " edits") + "; importing the released items");
+        }
+        return exported.with(released);
+    }
+
+    private Map<String, String> ask(String application, ApolloNamespace of) throws InterruptedException {
+        String cluster = of.cluster().isEmpty() ? "default" : of.cluster();
+        URI uri = URI.create(service + "/configfiles/json/" + KeyName.encode(application) + "/"
+                + KeyName.encode(cluster) + "/" + KeyName.encode(of.name()));
+        try {
+            HttpResponse<String> answer =
+                    http.send(HttpRequest.newBuilder(uri).timeout(WAIT).build(), HttpResponse.BodyHandlers.ofString());
+            if (answer.statusCode() == NOT_FOUND) {
+                return new TreeMap<>(); // it was never released
+            } else if (answer.statusCode() != OK) {
+                throw failure(
+                        uri,
+                        "HTTP " + answer.statusCode()
+                                + (answer.statusCode() == 401
+                                        ? "; disable the access key of " + application
+                                                + " in Apollo's portal during the import"
+                                        : ""));
+            }
+            return new TreeMap<>(ApiClient.JSON.readValue(answer.body(), new TypeReference<Map<String, String>>() {}));
+        } catch (IOException e) {
+            throw failure(uri, String.valueOf(e.getMessage() == null ? e : e.getMessage()));
+        }
+    }
+
+    private static CliFailure failure(URI uri, String why) {
+        return new CliFailure(
+                ExitCode.UNAVAILABLE,
+                "cannot read " + uri + ": " + why
+                        + "; nothing was changed. --released must be the URL of Apollo's config service, as in apollo.meta");
+    }
+}

@@ -1,0 +1,174 @@
+package io.latchkey.cli.migration;
+
+import io.latchkey.cli.support.CliFailure;
+import io.latchkey.cli.support.ExitCode;
+import io.latchkey.cli.support.KeyName;
+import io.latchkey.server.config.ValueFormat;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.snakeyaml.engine.v2.api.Load;
+import org.snakeyaml.engine.v2.api.LoadSettings;
+import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
+import org.snakeyaml.engine.v2.schema.FailsafeSchema;
+
+/**
+ * Reads what Nacos' console has exported, and writes what it imports: a file {@code GROUP/DATA-ID} for each data id of
+ * a namespace.
+ */
+public final class NacosExport {
+    static final String METADATA = ".metadata.yml";
+    /** Before Nacos 2 it named applications, and no types. */
+    private static final String OLD_METADATA = ".meta.yml";
+
+    static final String DEFAULT_GROUP = "DEFAULT_GROUP/";
+
+    private static final String NAME = "[A-Za-z0-9_.:-]{1,256}";
+
+    private NacosExport() {}
+
+    /** Whether these files can be nothing else. Before Nacos 2, most exports had no metadata. */
+    public static boolean isOne(Set<String> paths) {
+        return paths.contains(METADATA)
+                || paths.contains(OLD_METADATA)
+                || (paths.stream().anyMatch(path -> path.startsWith(DEFAULT_GROUP))
+                        && paths.stream().allMatch(path -> path.matches("[^/]+/[^/]+")));
+    }
+
+    /** The same files where somebody has unpacked an export, and zipped the folder. */
+    public static SortedMap<String, byte[]> withoutFolder(SortedMap<String, byte[]> files) {
+        String folder = files.keySet().stream()
+                .filter(path -> path.matches("[^/]+/\\.meta(data)?\\.yml"))
+                .map(path -> path.substring(0, path.indexOf('/') + 1))
+                .findFirst()
+                .orElse("");
+        if (folder.isEmpty() || !files.keySet().stream().allMatch(path -> path.startsWith(folder))) {
+            return files;
+        }
+        SortedMap<String, byte[]> inside = new TreeMap<>();
+        files.forEach((path, value) -> inside.put(path.substring(folder.length()), value));
+        return inside;
+    }
+
+    /** All groups, each where its clients look for it; or one, as its data ids. */
+    public static Incoming read(SortedMap<String, byte[]> files, KeyName to, String below) {
+        String group = below.replaceAll("^/+|/+$", "") + "/";
+        SortedMap<String, byte[]> values = new TreeMap<>();
+        Map<String, String> formats = new TreeMap<>();
+        Map<String, String> types = types(files.get(METADATA));
+        files.forEach((path, value) -> {
+            if (path.equals(METADATA) || path.equals(OLD_METADATA)) {
+                return;
+            }
+            String place = path.startsWith(DEFAULT_GROUP) ? path.substring(DEFAULT_GROUP.length()) : path;
+            if (group.length() > 1) {
+                place = path.startsWith(group) ? path.substring(group.length()) : "";
+            }
+            if (place.isEmpty()) {
+                return;
+            }
+            values.put(place, value);
+            String type = types.getOrDefault(path, "");
+            ValueFormat format = ValueFormat.named(type);
+            if (format != null && format != ValueFormat.ofKey(place) && (format != ValueFormat.TEXT || isFile(place))) {
+                formats.put(to.key() + place, format.word());
+            }
+        });
+        if (values.isEmpty()) {
+            throw new CliFailure(
+                    ExitCode.NOT_FOUND,
+                    "nothing found under '" + below + "'; the export contains "
+                            + String.join(", ", files.keySet().stream().limit(5).toList()));
+        }
+        return new Incoming(to, values, values.size(), remarks(values.keySet()), formats);
+    }
+
+    /** An export has the plain text of what Nacos keeps encrypted. */
+    private static List<String> remarks(Set<String> keys) {
+        return keys.stream()
+                .filter(key -> key.substring(key.lastIndexOf('/') + 1).startsWith("cipher-"))
+                .findFirst()
+                .map(key ->
+                        List.of(key + " was encrypted in Nacos, but is plaintext in the export and after the import"))
+                .orElse(List.of());
+    }
+
+    private static boolean isFile(String key) {
+        return ValueFormat.ofKey(key) != ValueFormat.ANY;
+    }
+
+    /** By path. */
+    private static Map<String, String> types(byte @Nullable [] metadata) {
+        Map<String, String> types = new TreeMap<>();
+        String text = metadata == null ? "" : new String(metadata, StandardCharsets.UTF_8);
+        if (text.isBlank()) {
+            return types;
+        }
+        try {
+            LoadSettings texts =
+                    LoadSettings.builder().setSchema(new FailsafeSchema()).build();
+            Object read = new Load(texts).loadFromString(text);
+            if (read instanceof Map<?, ?> map && map.get("metadata") instanceof List<?> list) {
+                for (Object each : list) {
+                    if (each instanceof Map<?, ?> one) {
+                        types.put(one.get("group") + "/" + one.get("dataId"), String.valueOf(one.get("type")));
+                    }
+                }
+            }
+        } catch (YamlEngineException e) {
+            throw new CliFailure("cannot read " + METADATA + ": " + e.getMessage() + "; nothing was changed");
+        }
+        return types;
+    }
+
+    /**
+     * What Nacos' console imports, as files of an archive.
+     *
+     * @param formats of keys whose names don't tell them
+     * @param say     is told of keys that Nacos can't have
+     */
+    public static SortedMap<String, byte[]> write(
+            SortedMap<String, byte[]> values, Map<String, String> formats, Consumer<String> say) {
+        SortedMap<String, byte[]> files = new TreeMap<>();
+        StringBuilder metadata = new StringBuilder("metadata:\n");
+        values.forEach((key, value) -> {
+            String problem = problem(key, value);
+            if (problem != null) {
+                say.accept("skipped " + key + ": " + problem);
+                return;
+            }
+            String path = key.contains("/") ? key : DEFAULT_GROUP + key;
+            files.put(path, value);
+            String type = formats.getOrDefault(key, ValueFormat.ofKey(key).word());
+            String other = key.matches("(?i).*\\.html?") ? "html" : ValueFormat.TEXT.word();
+            int slash = path.indexOf('/');
+            metadata.append("- group: '")
+                    .append(path, 0, slash)
+                    .append("'\n  dataId: '")
+                    .append(path.substring(slash + 1))
+                    .append("'\n  type: ")
+                    .append(type.equals(ValueFormat.ANY.word()) ? other : type)
+                    .append('\n');
+        });
+        if (!files.isEmpty()) {
+            files.put(METADATA, metadata.toString().getBytes(StandardCharsets.UTF_8));
+        }
+        return files;
+    }
+
+    private static @Nullable String problem(String key, byte[] value) {
+        if (!key.matches("(" + NAME + "/)?" + NAME)) {
+            return "a Nacos data ID and group may contain only letters, digits and _ - . :";
+        }
+        String text = new String(value, StandardCharsets.UTF_8);
+        return !Arrays.equals(value, text.getBytes(StandardCharsets.UTF_8))
+                ? "the value is not valid UTF-8"
+                : text.isBlank() ? "Nacos does not allow empty values" : null;
+    }
+}

@@ -1,0 +1,374 @@
+package io.latchkey.cli.server;
+
+import io.latchkey.cli.support.ClientCommand;
+import io.latchkey.cli.support.ExitCode;
+import io.latchkey.cli.support.Table;
+import io.latchkey.server.http.support.OtherCenters.OtherCenter;
+import io.latchkey.zab.platform.Platform;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.TypeConversionException;
+
+@Command(
+        name = "dev",
+        description = "Run a local server or cluster for development.%nData is retained between runs.",
+        sortOptions = false,
+        footer = {
+            "  latchkey dev            one server, http://localhost:8080",
+            "  latchkey dev --nodes 3  three servers, for testing failover",
+            "  latchkey dev --client-port 2191 --http-port 8090",
+            "  latchkey dev --clients-of nacos,apollo",
+            "",
+            "Ctrl-C stops all servers. " + ExitCode.HELP
+        })
+public final class DevCommand extends ClientCommand {
+    @Option(
+            names = "--nodes",
+            paramLabel = "N",
+            defaultValue = "1",
+            description = "Number of servers, 1 to 7. Default: 1.")
+    private int nodes;
+
+    @Option(
+            names = "--data-dir",
+            paramLabel = "DIR",
+            description =
+                    "Directory for data and logs. Default: .latchkey in the enclosing project, or in your home directory"
+                            + " if the project is not writable.")
+    private @Nullable Path dataDir;
+
+    @Option(
+            names = "--client-port",
+            paramLabel = "PORT",
+            defaultValue = "2181",
+            description = "Client port of the first server; further servers use consecutive ports. Default: 2181.")
+    private int clientPort;
+
+    @Option(
+            names = "--http-port",
+            paramLabel = "PORT",
+            defaultValue = "8080",
+            description = "HTTP port of the first server; further servers use consecutive ports. Default: 8080.")
+    private int httpPort;
+
+    @Option(
+            names = "--clients-of",
+            paramLabel = "NAME",
+            split = ",",
+            converter = OtherCenterWord.class,
+            description = "Also serve the clients of these configuration centers: spring-cloud-config, apollo, nacos.")
+    private List<OtherCenter> clientsOf = List.of();
+
+    @Override
+    protected int run() throws InterruptedException {
+        DevData data = DevData.of(context().workingDirectory(), home(), dataDir);
+        List<String> unused = data.unused(nodes); // before the present directory is made
+        DevPlan plan = DevPlan.of(nodes, data.dir(), clientPort, httpPort);
+        plan.prepare(clientsOf);
+        DevEnsemble ensemble = new DevEnsemble(plan);
+        context().onShutdown().accept(ensemble::stop);
+        say(nodes == 1 ? "starting 1 server ..." : "starting " + nodes + " servers ...");
+        if (!ensemble.start()) {
+            ensemble.stop();
+            return ExitCode.FAILED;
+        }
+        print(plan, unused);
+        ensemble.watch();
+        return ExitCode.FAILED;
+    }
+
+    private @Nullable Path home() {
+        Map<String, String> environment = context().environment();
+        String home = environment.getOrDefault("HOME", environment.getOrDefault("USERPROFILE", ""));
+        return home.isEmpty() ? null : Path.of(home);
+    }
+
+    /** What finds the node in an application that has that center's client. */
+    private static String setting(OtherCenter center, DevPlan.DevNode node) {
+        return switch (center) {
+            case SPRING_CLOUD_CONFIG -> "spring.config.import=configserver:" + node.http() + "/spring";
+            case APOLLO -> "apollo.meta=" + node.http() + "/apollo";
+            case NACOS -> "serverAddr=" + DevPlan.DevNode.HOST + ":" + node.httpPort();
+        };
+    }
+
+    private void print(DevPlan plan, List<String> unused) {
+        PrintWriter out = out();
+        String program = context().environment().getOrDefault("LATCHKEY_PROGRAM", "latchkey");
+        Table table = new Table("NODE", "MODE", "CLIENTS", "ADMIN UI AND HTTP API", "LOG");
+        for (DevPlan.DevNode node : plan.nodes()) {
+            String mode = DevPlan.DevNode.mode(node.clientPort());
+            table.row(
+                    Integer.toString(node.id()),
+                    mode == null ? "" : mode,
+                    node.client(),
+                    node.http(),
+                    node.logFile().toString());
+        }
+        out.println();
+        table.print(out);
+        out.println("data: " + plan.home() + " (retained; delete it to start with empty data)");
+        unused.forEach(other -> out.println("unused data: " + other));
+        clientsOf.stream()
+                .distinct()
+                .forEach(center -> out.println(center.word() + " clients: "
+                        + setting(center, plan.nodes().get(0))));
+        out.println();
+        out.println("Try these in another terminal:");
+        String api = plan.nodes().stream()
+                .map(node -> "localhost:" + node.httpPort())
+                .collect(Collectors.joining(","));
+        String option = httpPort == 8080 && nodes == 1 ? "" : " --api " + api;
+        String server =
+                clientPort == 2181 ? "" : " --server " + plan.nodes().get(0).client();
+        out.println("  " + program + " status" + option);
+        out.println("  " + program + " put app/greeting hello" + (httpPort == 8080 ? "" : option) + "   then open "
+                + plan.nodes().get(0).http());
+        out.println("  " + program + " lock nightly-job" + server + " -- "
+                + (Platform.present().hasShell() ? "sleep" : "timeout") + " 10   run it twice concurrently");
+        out.println();
+        out.println("Ctrl-C stops " + (nodes == 1 ? "the server." : "all servers."));
+        out.flush();
+    }
+
+    /** A configuration center as the setting {@code http.clientsOf} names it. */
+    private static final class OtherCenterWord implements ITypeConverter<OtherCenter> {
+        @Override
+        public OtherCenter convert(String word) {
+            return Stream.of(OtherCenter.values())
+                    .filter(center -> center.word().equals(word.strip()))
+                    .findFirst()
+                    .orElseThrow(() -> new TypeConversionException(
+                            "must be one of " + OtherCenter.allWords() + ", not '" + word + "'"));
+        }
+    }
+
+    /**
+     * Where {@code dev} keeps its data, in a directory for each number of nodes.
+     *
+     * @param usual the default directory: in the top directory of the project, or in the working directory if there is
+     *              no project; in the home directory if that one can't be written
+     * @param near where earlier starts may have kept their data; includes {@code dir}
+     */
+    record DevData(Path dir, Path usual, Set<Path> near) {
+        private static final String NAME = ".latchkey";
+
+        /**
+         * @param home of the user; null if there is none
+         * @param wanted null for the usual one
+         */
+        static DevData of(Path workingDirectory, @Nullable Path home, @Nullable Path wanted) {
+            Set<Path> near = new LinkedHashSet<>();
+            Path project = null;
+            for (Path at = workingDirectory; at != null; at = at.getParent()) {
+                near.add(at.resolve(NAME));
+                if (project == null && Files.exists(at.resolve(".git"))) {
+                    project = at;
+                }
+            }
+            Path usual = usual(project == null ? workingDirectory : project, home);
+            if (wanted == null) {
+                return new DevData(usual, usual, near);
+            }
+            Path dir = workingDirectory.resolve(wanted).normalize();
+            return new DevData(dir, usual, Set.of(dir));
+        }
+
+        private static Path usual(Path here, @Nullable Path home) {
+            boolean readOnly = !Files.isWritable(here) && !Files.isDirectory(here.resolve(NAME));
+            return (readOnly && home != null ? home : here).resolve(NAME);
+        }
+
+        /** Data of earlier starts that is not used now, each with the command that uses it: somebody may miss it. */
+        List<String> unused(int nodes) {
+            List<String> unused = new ArrayList<>();
+            for (Path other : near) {
+                for (int n = 1; n <= DevPlan.NODES_MAX; n++) {
+                    Path home = DevPlan.home(other, n);
+                    if (Files.isDirectory(home) && !(other.equals(dir) && n == nodes)) {
+                        unused.add(home + "; to use it: latchkey dev" + (n == 1 ? "" : " --nodes " + n)
+                                + (other.equals(usual) ? "" : " --data-dir " + other));
+                    }
+                }
+            }
+            return unused;
+        }
+    }
+
+    /** The processes of a {@link DevPlan}: started, watched, started again when they die, stopped together. */
+    private final class DevEnsemble {
+        private static final long START_NANOS_MAX = TimeUnit.SECONDS.toNanos(120);
+        /** If a process dies sooner than this, it is not started again, since it would only die again. */
+        private static final long LIFE_NANOS_MIN = TimeUnit.SECONDS.toNanos(10);
+
+        private static final int STOP_SECONDS = 6;
+        private static final int POLL_MS = 50;
+        private static final String HEAP = "-Xmx512m";
+
+        private final DevPlan plan;
+        private final BlockingQueue<DevPlan.DevNode> ends;
+        private final Map<DevPlan.DevNode, Running> running =
+                new ConcurrentSkipListMap<>(Comparator.comparingInt(DevPlan.DevNode::id));
+        private final ReentrantLock lock = new ReentrantLock();
+        private volatile boolean stopping;
+
+        DevEnsemble(DevPlan plan) {
+            this.plan = plan;
+            this.ends = new ArrayBlockingQueue<>(plan.nodes().size());
+        }
+
+        private record Running(Process process, long sinceNanos) {}
+
+        /** Starts all nodes and waits until all of them serve. False if one of them died, or if it takes too long. */
+        boolean start() throws InterruptedException {
+            plan.nodes().forEach(this::start);
+            long giveUp = System.nanoTime() + START_NANOS_MAX;
+            List<DevPlan.DevNode> waiting = new ArrayList<>(plan.nodes());
+            while (!waiting.isEmpty()) {
+                waiting.removeIf(node -> DevPlan.DevNode.mode(node.clientPort()) != null);
+                DevPlan.DevNode dead = waiting.isEmpty() ? null : ends.poll(POLL_MS, TimeUnit.MILLISECONDS);
+                if (dead != null) {
+                    say(lastWords(dead));
+                    return false;
+                }
+                if (!waiting.isEmpty() && System.nanoTime() > giveUp) {
+                    DevPlan.DevNode late = waiting.get(0);
+                    say("server " + late.id() + " is not ready after " + TimeUnit.NANOSECONDS.toSeconds(START_NANOS_MAX)
+                            + " s; see " + late.logFile());
+                    return false;
+                }
+            }
+            return true;
+        }
+
+        private void start(DevPlan.DevNode node) {
+            lock.lock();
+            try {
+                if (stopping) {
+                    return;
+                }
+                List<String> command = new ArrayList<>(context().relaunch());
+                command.add(1, HEAP); // options that the user gave for this program come later, so they win
+                command.addAll(List.of("server", "--config", node.configFile().toString()));
+                command.addAll(List.of("--end-with", Long.toString(ServerArguments.STANDARD_INPUT)));
+                ProcessBuilder builder = new ProcessBuilder(command)
+                        .redirectErrorStream(true)
+                        .redirectOutput(
+                                ProcessBuilder.Redirect.appendTo(node.logFile().toFile()));
+                // what was meant for one node can't be right for all of them
+                builder.environment().keySet().removeIf(name -> name.startsWith("LATCHKEY_"));
+                Process process = builder.start();
+                running.put(node, new Running(process, System.nanoTime()));
+                var unused = process.onExit().thenRun(() -> ends.offer(node));
+            } catch (IOException e) {
+                throw new UncheckedIOException("cannot start server " + node.id() + ": " + e.getMessage(), e);
+            } finally {
+                lock.unlock();
+            }
+        }
+
+        /** Starts nodes again that die, unless they lived only for a moment. Returns when no node is left. */
+        void watch() throws InterruptedException {
+            while (running.values().stream().anyMatch(r -> r.process().isAlive()) || !ends.isEmpty()) {
+                DevPlan.DevNode dead = ends.take();
+                Running was = running.get(dead);
+                if (was == null || stopping) {
+                    return;
+                }
+                if (System.nanoTime() - was.sinceNanos() < LIFE_NANOS_MIN) {
+                    say(lastWords(dead) + "; not restarting it");
+                } else {
+                    say(lastWords(dead) + "; restarting it");
+                    start(dead);
+                }
+            }
+        }
+
+        private String lastWords(DevPlan.DevNode node) {
+            Running was = running.get(node);
+            String code = was == null ? "" : " with exit code " + was.process().exitValue();
+            String words = lastError(node);
+            return "server " + node.id() + " exited" + code + (words == null ? "" : ": " + words) + "; see "
+                    + node.logFile();
+        }
+
+        /** The last line that the node has logged at level ERROR. */
+        private static @Nullable String lastError(DevPlan.DevNode node) {
+            try {
+                List<String> lines = Files.readAllLines(node.logFile(), StandardCharsets.UTF_8);
+                for (int i = lines.size() - 1; i >= Math.max(0, lines.size() - 20); i--) {
+                    int level = lines.get(i).indexOf(" ERROR ");
+                    if (level >= 0) {
+                        return lines.get(i)
+                                .substring(level + " ERROR ".length())
+                                .strip();
+                    }
+                }
+                return null;
+            } catch (IOException e) {
+                return "cannot read its log: " + e;
+            }
+        }
+
+        /** By a signal, or where there is none, by the end of its standard input. */
+        private static void askToEnd(Process process) {
+            if (process.supportsNormalTermination()) {
+                process.destroy();
+                return;
+            }
+            try {
+                process.getOutputStream().close();
+            } catch (IOException e) {
+                process.destroyForcibly();
+            }
+        }
+
+        /**
+         * Any thread. Returns when all nodes have ended. Ctrl-C in a terminal has reached them already, which does no
+         * harm.
+         */
+        void stop() {
+            lock.lock();
+            try {
+                stopping = true; // none is started from now on
+            } finally {
+                lock.unlock();
+            }
+            List<Process> processes =
+                    running.values().stream().map(Running::process).toList();
+            processes.forEach(DevEnsemble::askToEnd);
+            long giveUp = System.nanoTime() + TimeUnit.SECONDS.toNanos(STOP_SECONDS);
+            for (Process process : processes) {
+                try {
+                    if (!process.waitFor(giveUp - System.nanoTime(), TimeUnit.NANOSECONDS)) {
+                        process.destroyForcibly();
+                    }
+                } catch (InterruptedException e) {
+                    process.destroyForcibly();
+                    Thread.currentThread().interrupt();
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,73 @@
+package io.latchkey.cli.server;
+
+import io.latchkey.cli.LatchkeyCommand;
+import io.latchkey.server.settings.Setting;
+import io.latchkey.server.settings.Settings;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The arguments of {@code latchkey server}.
+ *
+ * @param file our YAML or a zoo.cfg; null for none
+ * @param settings the settings that were given as flags
+ * @param parent the server stops when the process with this id has ended; null for none
+ * @param rehearse whether to run a {@link ServerRun.ClassArchiveRun} first
+ */
+public record ServerArguments(
+        @Nullable Path file,
+        Map<Setting<?>, String> settings,
+        @Nullable Long parent,
+        boolean rehearse) {
+    static final String COMMAND = "server";
+    static final String CONFIG = "--config";
+    static final String CONFIG_SHORT = "-c";
+    /** Instead of a parent process. */
+    static final long STANDARD_INPUT = 0;
+
+    public ServerArguments {
+        settings = Map.copyOf(settings);
+    }
+
+    /**
+     * Reads a simple command line: {@code server}, {@code --config FILE} and flags of settings in the form
+     * {@code --name VALUE}, each only once. Scripts and service managers start servers in this way. This takes a
+     * millisecond; to build picocli's model of the command takes as long as the start of Java.
+     *
+     * @return the same as {@link ServerCommand#arguments}; null if there is anything else in the command line, like a
+     *         mistake or {@code --help}: then {@link LatchkeyCommand} has to handle it
+     */
+    public static @Nullable ServerArguments plain(String... args) {
+        if (args.length % 2 == 0 || !args[0].equals(COMMAND)) {
+            return null;
+        }
+        Map<String, String> given = new LinkedHashMap<>();
+        for (int i = 1; i < args.length; i += 2) {
+            String value = args[i + 1];
+            boolean special = value.isEmpty() || value.startsWith("-") || value.startsWith("@");
+            String name = args[i].equals(CONFIG_SHORT) ? CONFIG : args[i];
+            if (special || given.put(name, value) != null) {
+                return null;
+            }
+        }
+        String file = given.remove(CONFIG);
+        Map<Setting<?>, String> settings = new LinkedHashMap<>();
+        for (Setting<?> setting : Settings.ALL) {
+            String value = given.remove(setting.flag());
+            if (value != null) {
+                settings.put(setting, value);
+            }
+        }
+        if (!given.isEmpty()) {
+            return null;
+        }
+        try {
+            return new ServerArguments(file == null ? null : Path.of(file), settings, null, false);
+        } catch (InvalidPathException e) {
+            return null;
+        }
+    }
+}

@@ -1,0 +1,5 @@
+/** Commands that run servers. */
+@NullMarked
+package io.latchkey.cli.server;
+
+import org.jspecify.annotations.NullMarked;

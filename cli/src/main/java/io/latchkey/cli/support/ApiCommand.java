@@ -1,0 +1,47 @@
+package io.latchkey.cli.support;
+
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+
+/** A command that asks the HTTP API, and returns what came of it. */
+public abstract class ApiCommand extends PrintingCommand {
+    @Mixin
+    private final ApiOptions api;
+
+    private @Nullable ApiClient client;
+
+    protected ApiCommand() {
+        this(new ApiOptions());
+    }
+
+    protected ApiCommand(ApiOptions api) {
+        this.api = api;
+    }
+
+    protected abstract Answer answer() throws InterruptedException;
+
+    @Override
+    protected final int run() throws InterruptedException {
+        return print(answer());
+    }
+
+    protected final ApiOptions api() {
+        return api;
+    }
+
+    /** Made only once, since it may ask for a password. */
+    protected final ApiClient client() {
+        if (client == null) {
+            client = api.client();
+        }
+        return client;
+    }
+
+    /** A command about something that {@code latchkey ls} lists. */
+    public abstract static class KeyCommand extends ApiCommand {
+        @Override
+        protected String whereToLook() {
+            return KeyName.WHERE_TO_LOOK;
+        }
+    }
+}

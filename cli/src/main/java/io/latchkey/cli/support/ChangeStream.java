@@ -1,0 +1,353 @@
+package io.latchkey.cli.support;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import io.latchkey.cli.support.ChangeStream.EventParser.Event;
+import java.net.ConnectException;
+import java.net.URI;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.HttpTimeoutException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Flow;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import javax.net.ssl.SSLHandshakeException;
+import org.jspecify.annotations.Nullable;
+
+/** Follows the changes of a namespace, over any number of connections and nodes, without missing one. */
+public final class ChangeStream {
+    /** The server says something at least every 15 s. */
+    private static final Duration SILENCE_MAX = Duration.ofSeconds(45);
+
+    private static final Duration ANSWER = Duration.ofSeconds(10);
+    private static final long PAUSE_MILLIS_MIN = 200;
+    private static final long PAUSE_MILLIS_MAX = 5_000;
+
+    private final ApiClient client;
+    private final String path;
+    private final Consumer<String> notes;
+    private String lastId = "";
+    private int node;
+    private long pauseMillis = PAUSE_MILLIS_MIN;
+    private boolean everConnected;
+    private final long beginNanos = System.nanoTime();
+    private long lookNanos;
+    private Duration pause = SILENCE_MAX;
+    private Runnable onPause = () -> {};
+    private Runnable onConnection = () -> {};
+
+    /**
+     * Prepares to follow.
+     *
+     * @param path  of the event stream below the API's root
+     * @param notes is told when the connection is lost, and when it is back
+     */
+    public ChangeStream(ApiClient client, String path, Consumer<String> notes) {
+        this.client = client;
+        this.path = path;
+        this.notes = notes;
+    }
+
+    /** Begins behind an event that was seen before. */
+    public void resumeBehind(String id) {
+        lastId = id;
+    }
+
+    /** For how long to look for a node at the beginning; without this, each is asked once. */
+    public void lookFor(Duration time) {
+        lookNanos = time.toNanos();
+    }
+
+    /** Runs something on the reader's thread whenever nothing has come for that time; at most 45 s. */
+    public void inPauses(Duration every, Runnable task) {
+        pause = every;
+        onPause = task;
+    }
+
+    /** Runs something as soon as no change can be missed any more. */
+    public void whenConnected(Runnable task) {
+        onConnection = task;
+    }
+
+    /**
+     * Passes on every event until the consumer has enough. It fails only if the first connection fails, or if the
+     * server refuses. A later connection that is lost is made again, without a limit.
+     *
+     * @param consumer gets the events in order; false ends it
+     */
+    public void follow(Predicate<Event> consumer) throws InterruptedException {
+        while (true) {
+            String trouble;
+            LineQueue lines = new LineQueue();
+            try {
+                connect(lines);
+                if (read(lines, consumer)) {
+                    return;
+                }
+                trouble = "the event stream was closed or timed out";
+            } catch (ExecutionException | TimeoutException e) {
+                trouble = unreachable(e);
+            } finally {
+                lines.cancel();
+            }
+            notes.accept(trouble + "; retrying");
+            node = (node + 1) % client.nodes.size();
+            TimeUnit.MILLISECONDS.sleep(pauseMillis);
+            pauseMillis = Math.min(PAUSE_MILLIS_MAX, pauseMillis * 2);
+        }
+    }
+
+    private void connect(LineQueue lines) throws InterruptedException, ExecutionException, TimeoutException {
+        URI asked = client.nodes.get(node);
+        HttpRequest.Builder request = client.request(asked, path).setHeader("Accept", "text/event-stream");
+        if (!lastId.isEmpty()) {
+            request.header("Last-Event-ID", lastId);
+        }
+        CompletableFuture<Void> answered = new CompletableFuture<>();
+        var unused = client.http
+                .sendAsync(request.build(), info -> receiver(asked, info.statusCode(), lines, answered))
+                .whenComplete((response, failure) -> {
+                    if (failure != null) {
+                        answered.completeExceptionally(failure);
+                    }
+                });
+        try {
+            answered.get(ANSWER.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (ExecutionException e) {
+            if (root(e) instanceof CliFailure refused && refused.exitCode() != ExitCode.UNAVAILABLE) {
+                throw refused;
+            }
+            throw e;
+        }
+        if (everConnected) {
+            notes.accept("reconnected to " + client.nodes.get(node));
+        } else {
+            onConnection.run();
+        }
+        everConnected = true;
+    }
+
+    /** Where the body of an answer goes: line by line to the reader, or, if it is a refusal, into a failure. */
+    private static HttpResponse.BodySubscriber<Void> receiver(
+            URI asked, int status, LineQueue lines, CompletableFuture<Void> answered) {
+        if (status == 200) {
+            answered.complete(null);
+            return HttpResponse.BodySubscribers.fromLineSubscriber(lines);
+        }
+        return HttpResponse.BodySubscribers.mapping(
+                HttpResponse.BodySubscribers.ofString(StandardCharsets.UTF_8), body -> {
+                    throw refusal(asked, status, body);
+                });
+    }
+
+    private static CliFailure refusal(URI asked, int status, String body) {
+        try {
+            return ApiClient.refusal(asked, status, ApiClient.JSON.readTree(body));
+        } catch (JsonProcessingException e) {
+            return ApiClient.refusal(asked, status, ApiClient.object());
+        }
+    }
+
+    /** Passes on events. True if the consumer has enough; false if the stream has ended. */
+    private boolean read(LineQueue lines, Predicate<Event> consumer) throws InterruptedException {
+        EventParser parser = new EventParser();
+        Duration silence = Duration.ZERO;
+        while (silence.compareTo(SILENCE_MAX) < 0) {
+            LineQueue.Line next = lines.take(pause);
+            if (next == null) {
+                silence = silence.plus(pause);
+                onPause.run();
+                continue;
+            } else if (next.text() == null) {
+                return false;
+            }
+            silence = Duration.ZERO;
+            pauseMillis = PAUSE_MILLIS_MIN;
+            Event event = parser.accept(next.text());
+            lastId = parser.lastId().isEmpty() ? lastId : parser.lastId();
+            if (event != null && !consumer.test(event)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private String unreachable(Exception e) {
+        URI asked = client.nodes.get(node);
+        Throwable cause = root(e);
+        String trouble = cause instanceof ConnectException
+                ? ApiClient.nobody(List.of(asked))
+                : cause instanceof SSLHandshakeException untrusted
+                        ? ApiClient.untrusted(asked, untrusted)
+                        : cause instanceof TimeoutException || cause instanceof HttpTimeoutException
+                                ? asked + " is not responding"
+                                : asked + ": " + cause.getMessage();
+        boolean lastNode = node == client.nodes.size() - 1;
+        if (!everConnected && lastNode && System.nanoTime() - beginNanos >= lookNanos) {
+            throw new CliFailure(ExitCode.UNAVAILABLE, trouble);
+        }
+        return trouble;
+    }
+
+    private static Throwable root(Throwable failure) {
+        Throwable root = failure;
+        while (root.getCause() != null
+                && !(root instanceof ConnectException
+                        || root instanceof SSLHandshakeException
+                        || root instanceof CliFailure)) {
+            root = root.getCause();
+        }
+        return root;
+    }
+
+    /** Why everything has to be read again, after a {@code resync}. */
+    public static String reason(Event resync) {
+        return content(resync).path("replaced").asBoolean()
+                ? "the cluster's data was replaced, for example by restoring a backup"
+                : "changes may have been missed";
+    }
+
+    /** The content of an event. */
+    public static JsonNode content(Event event) {
+        try {
+            return ApiClient.JSON.readTree(event.data());
+        } catch (JsonProcessingException e) {
+            throw new CliFailure("the server sent an event that is not valid JSON: " + event.data());
+        }
+    }
+
+    /**
+     * Passes the lines of a response to the thread that reads them. At most {@link #AHEAD} lines wait: then the
+     * connection is not read until one is taken.
+     */
+    private static final class LineQueue implements Flow.Subscriber<String> {
+        /** @param text null at the end of the stream */
+        record Line(@Nullable String text) {}
+
+        private static final int AHEAD = 64;
+
+        private final BlockingQueue<Line> queue = new LinkedBlockingQueue<>(AHEAD + 1);
+        private volatile Flow.@Nullable Subscription subscription;
+
+        @Override
+        public void onSubscribe(Flow.Subscription subscription) {
+            this.subscription = subscription;
+            subscription.request(AHEAD);
+        }
+
+        @Override
+        public void onNext(String line) {
+            queue.add(new Line(line));
+        }
+
+        @Override
+        public void onError(Throwable failure) {
+            onComplete();
+        }
+
+        @Override
+        public void onComplete() {
+            queue.add(new Line(null));
+        }
+
+        /** Waits for the next line; null when none comes in time. */
+        @Nullable
+        Line take(Duration atMost) throws InterruptedException {
+            Line next = queue.poll(atMost.toMillis(), TimeUnit.MILLISECONDS);
+            Flow.Subscription current = subscription;
+            if (next != null && current != null) {
+                current.request(1);
+            }
+            return next;
+        }
+
+        /** Stops reading: no more lines are needed. */
+        void cancel() {
+            Flow.Subscription current = subscription;
+            if (current != null) {
+                current.cancel();
+            }
+        }
+    }
+
+    /** Puts the lines of a stream of server-sent events together to events. */
+    public static final class EventParser {
+        /**
+         * One event.
+         *
+         * @param id   what to resume behind; empty when the stream has not given one yet
+         * @param type the kind of event
+         * @param data its content
+         */
+        public record Event(String id, String type, String data) {}
+
+        private static final int DATA_CHARACTERS_MAX = 16 * 1024 * 1024;
+
+        private final StringBuilder data = new StringBuilder();
+        private String id = "";
+        private String lastId = "";
+        private String type = "";
+        private boolean any;
+
+        /**
+         * Takes a line without its line feed.
+         *
+         * @return the event that it completes, or null
+         */
+        @Nullable
+        public Event accept(String line) {
+            if (line.isEmpty()) {
+                return complete();
+            }
+            int colon = line.indexOf(':');
+            String field = colon < 0 ? line : line.substring(0, colon);
+            String value = colon < 0 ? "" : line.substring(line.startsWith(" ", colon + 1) ? colon + 2 : colon + 1);
+            switch (field) {
+                case "id" -> id = value;
+                case "event" -> type = value;
+                case "data" -> append(value);
+                default -> {
+                    // a comment, with nothing before the colon, keeps the connection alive; other fields are not used
+                }
+            }
+            return null;
+        }
+
+        private void append(String value) {
+            if (data.length() + value.length() > DATA_CHARACTERS_MAX) {
+                throw new CliFailure("the server sent an event longer than " + DATA_CHARACTERS_MAX + " characters");
+            }
+            if (any) {
+                data.append('\n');
+            }
+            data.append(value);
+            any = true;
+        }
+
+        /**
+         * The id after which to resume. Servers also send ids without an event, so that a quiet stream does not have to
+         * start afresh.
+         */
+        public String lastId() {
+            return lastId;
+        }
+
+        private @Nullable Event complete() {
+            lastId = id;
+            Event event = any ? new Event(id, type.isEmpty() ? "message" : type, data.toString()) : null;
+            data.setLength(0);
+            type = "";
+            any = false;
+            return event;
+        }
+    }
+}

@@ -1,0 +1,284 @@
+package io.latchkey.cli.support;
+
+import io.latchkey.cli.support.SignInOptions.SecretFile;
+import io.latchkey.cli.support.SignInOptions.SignInProof;
+import io.latchkey.server.ProcessContext;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.Serial;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Scanner;
+import java.util.concurrent.Callable;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** What all commands share that talk to a running node: a failure is one line and an exit code. */
+@Command(footerHeading = "%nExamples:%n")
+public abstract class ClientCommand implements Callable<Integer> {
+    @Spec
+    private CommandSpec spec = CommandSpec.create(); // picocli sets the real one before it calls the command
+
+    @Option(
+            names = {"-h", "--help"},
+            usageHelp = true,
+            description = "Show this help.")
+    @SuppressWarnings("UnusedVariable") // only picocli uses this field, by its annotation
+    private boolean helpRequested;
+
+    /**
+     * Does the work.
+     *
+     * @return one of {@link ExitCode}
+     */
+    protected abstract int run() throws InterruptedException, IOException;
+
+    /** Tells somebody who has named something that does not exist which command lists what exists. */
+    protected String whereToLook() {
+        return "";
+    }
+
+    @Override
+    public final Integer call() {
+        try {
+            return run();
+        } catch (CliFailure e) {
+            say(e.getMessage() + (e.exitCode() == ExitCode.NOT_FOUND ? whereToLook() : ""));
+            return e.exitCode();
+        } catch (IOException e) {
+            say(String.valueOf(e.getMessage()));
+            return ExitCode.FAILED;
+        } catch (Unread e) {
+            return ExitCode.OK;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return ExitCode.INTERRUPTED;
+        } finally {
+            out().flush();
+        }
+    }
+
+    /** What all commands are below of. */
+    public interface Program {
+        ProcessContext context();
+    }
+
+    protected final ProcessContext context() {
+        return ((Program) spec.root().userObject()).context();
+    }
+
+    /** Where results go. */
+    protected final PrintWriter out() {
+        return spec.commandLine().getOut();
+    }
+
+    /** Nobody takes the results any more: a pipe is closed, or a disk full. The program's exit code tells which. */
+    private static final class Unread extends RuntimeException {
+        @Serial
+        private static final long serialVersionUID = 1L;
+    }
+
+    /** Passes on what was printed, and ends the command if nobody takes it. For commands that go on for ever. */
+    protected final void expectReader() {
+        if (out().checkError()) { // which flushes
+            throw new Unread();
+        }
+    }
+
+    /** Tells people something that is not a result, on standard error. */
+    public final void say(String text) {
+        PrintWriter err = spec.commandLine().getErr();
+        err.println(spec.qualifiedName() + ": " + Table.printable(text));
+        err.flush();
+    }
+
+    /**
+     * Asks the person at the terminal.
+     *
+     * @throws CliFailure if the answer is not yes
+     */
+    protected final void confirm(String question) {
+        say(question + " Type 'yes' to confirm:");
+        Scanner answer = new Scanner(context().stdin(), StandardCharsets.UTF_8);
+        if (!answer.hasNextLine() || !answer.nextLine().strip().equals("yes")) {
+            throw new CliFailure("not confirmed, so nothing was changed; type 'yes' or pass --yes");
+        }
+    }
+
+    protected final ParameterException misused(String message) {
+        return new ParameterException(spec.commandLine(), message);
+    }
+
+    protected final CommandSpec spec() {
+        return spec;
+    }
+
+    /** Options of commands that ask before they change something. */
+    public static final class Confirmation {
+        @Option(
+                names = {"-y", "--yes"},
+                description = "Do not prompt for confirmation.")
+        private boolean confirmed;
+
+        @Option(names = "--dry-run", description = "Show what would change without changing anything.")
+        private boolean dryRun;
+
+        public boolean dryRun() {
+            return dryRun;
+        }
+
+        /** {@link ClientCommand#confirm Asks}, unless {@code --yes} was given. */
+        public void require(ClientCommand command, String question) {
+            if (!confirmed) {
+                command.confirm(question);
+            }
+        }
+    }
+
+    /** A word that several commands begin with, and that does nothing by itself. */
+    @Command(synopsisSubcommandLabel = "COMMAND")
+    public abstract static class CommandGroup extends ClientCommand {
+        @Override
+        protected final int run() {
+            List<String> words = new ArrayList<>(spec().subcommands().keySet());
+            String last = words.remove(words.size() - 1);
+            throw misused("missing subcommand: " + String.join(", ", words) + " or " + last);
+        }
+    }
+
+    /** The options that say where the HTTP API is, and who the caller is. */
+    public static final class ApiOptions {
+        static final String DEFAULT_API = "http://localhost:8080";
+
+        @Option(
+                names = "--api",
+                paramLabel = "URL[,URL...]",
+                split = ",",
+                hideParamSyntax = true,
+                defaultValue = DEFAULT_API,
+                description =
+                        "HTTP API URLs of the servers, tried in order. Default: $$LATCHKEY_API, then the servers in"
+                                + " $$LATCHKEY_SERVER, then " + DEFAULT_API + ".")
+        private List<String> urls = List.of(DEFAULT_API);
+
+        @Mixin
+        private final SignInOptions signIn;
+
+        public ApiOptions() {
+            this(new SignInOptions.Usual());
+        }
+
+        public ApiOptions(SignInOptions signIn) {
+            this.signIn = signIn;
+        }
+
+        /** A client that tries the nodes in their order. */
+        public ApiClient client() {
+            return client(nodes());
+        }
+
+        /** A client for some of the nodes. */
+        public ApiClient client(List<URI> nodes) {
+            return client(nodes, signIn.proof(), !signIn.hasCertificate());
+        }
+
+        /** @param keptLogins whether these count where there is no proof */
+        private ApiClient client(List<URI> nodes, @Nullable SignInProof proof, boolean keptLogins) {
+            return client(nodes, node -> {
+                KeptLogins.Login kept =
+                        proof == null && keptLogins ? signIn.logins().of(node) : null;
+                return kept == null ? proof : SignInProof.token(kept.token());
+            });
+        }
+
+        /** A client that signs in with this proof, whatever the options say. */
+        public ApiClient client(SignInProof proof) {
+            return client(nodes(), node -> proof);
+        }
+
+        /**
+         * A client for another cluster, to which nothing is sent that signs in to this one.
+         *
+         * @param tokenFile null for the login that is kept for it
+         */
+        public ApiClient other(String others, @Nullable Path tokenFile) {
+            SignInProof proof = tokenFile == null ? null : SignInProof.token(SecretFile.token(tokenFile));
+            return client(nodes(List.of(others.split(",", -1))), proof, true);
+        }
+
+        private ApiClient client(List<URI> nodes, Function<URI, @Nullable SignInProof> proofs) {
+            return new ApiClient(nodes, signIn.tls(authority(nodes)), proofs);
+        }
+
+        /** The authority to trust: from the option, otherwise from the login; null for those that Java trusts. */
+        @Nullable
+        public Path authority(List<URI> nodes) {
+            Path named = signIn.authority();
+            if (named != null || nodes.stream().noneMatch(node -> "https".equals(node.getScheme()))) {
+                return named;
+            }
+            return nodes.stream()
+                    .map(signIn.logins()::of)
+                    .filter(login -> login != null && login.authority() != null)
+                    .map(KeptLogins.Login::authority)
+                    .findFirst()
+                    .orElse(null);
+        }
+
+        public SignInOptions signIn() {
+            return signIn;
+        }
+
+        /** All nodes that were named. */
+        public List<URI> nodes() {
+            if (urls.stream().anyMatch(url -> url.startsWith(OtherPort.OF_CLIENTS))) {
+                urls = OtherPort.apis(urls, signIn.tls(signIn.authority()));
+            }
+            return nodes(urls);
+        }
+
+        static List<URI> nodes(List<String> urls) {
+            return urls.stream().map(url -> parse(url.strip())).toList();
+        }
+
+        private static URI parse(String text) {
+            if (text.matches("https?:/[^/].*")) {
+                throw wrong(text);
+            }
+            String[] parts = text.split("://", 2);
+            String url = parts.length == 2 ? parts[0].toLowerCase(Locale.ROOT) + "://" + parts[1] : "http://" + text;
+            try {
+                URI uri = URI.create(
+                        withoutPassword(url).replaceFirst("(/api/v1)?/?$", "")); // as it stands in examples with curl
+                boolean web = "http".equals(uri.getScheme()) || "https".equals(uri.getScheme());
+                if (web && uri.getHost() != null) {
+                    return uri;
+                }
+            } catch (IllegalArgumentException e) {
+                throw wrong(text);
+            }
+            throw wrong(text);
+        }
+
+        /** A name and password before the host sign nobody in, and would stand in messages. */
+        private static String withoutPassword(String url) {
+            return url.replaceFirst("^((?:[A-Za-z]+:/*)?)[^/?#]*@", "$1");
+        }
+
+        private static CliFailure wrong(String text) {
+            return new CliFailure(
+                    ExitCode.USAGE,
+                    "invalid HTTP API URL '" + withoutPassword(text) + "'; expected a URL such as " + DEFAULT_API);
+        }
+    }
+}

@@ -1,0 +1,131 @@
+package io.latchkey.cli.support;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.PrintWriter;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * Rows in aligned columns. Control characters are removed from text of others, since they could control the terminal.
+ */
+public final class Table {
+    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss");
+    private static final int GAP = 2;
+    private static final int SHOWN = 10;
+
+    private final List<List<String>> rows = new ArrayList<>();
+    /** What each column shows of a row that comes as JSON, by title. */
+    private final Map<String, Function<JsonNode, String>> cells = new LinkedHashMap<>();
+
+    public Table(String... titles) {
+        row(titles);
+    }
+
+    /** Adds a row with as many cells as there are titles. */
+    public void row(String... cells) {
+        rows.add(Arrays.stream(cells)
+                .map(cell -> cell.isEmpty() ? "-" : printable(cell))
+                .toList());
+    }
+
+    /**
+     * A table of what comes as JSON.
+     *
+     * @param columns with commas between them, each as {@code TITLE=field}, or {@code TITLE} alone for the field
+     *                {@code title}
+     */
+    public static Table of(String columns) {
+        Table table = new Table(columns.replaceAll("=\\w+", "").split(", "));
+        for (String column : columns.split(", ", -1)) {
+            String[] pair = column.split("=", 2);
+            String field = pair.length == 2 ? pair[1] : column.toLowerCase(Locale.ROOT);
+            table.with(pair[0], row -> text(row.path(field), field));
+        }
+        return table;
+    }
+
+    /** Gives a column other cells than those of a field. */
+    public Table with(String title, Function<JsonNode, String> cell) {
+        cells.put(title, cell);
+        return this;
+    }
+
+    /** Adds a row for each of these. */
+    public Table rows(JsonNode list) {
+        list.forEach(each ->
+                row(cells.values().stream().map(cell -> cell.apply(each)).toArray(String[]::new)));
+        return this;
+    }
+
+    private static String text(JsonNode value, String field) {
+        return value.isArray()
+                ? joined(value)
+                : field.endsWith("Ms") ? time(value) : field.endsWith("Zxid") ? zxid(value) : value.asText("");
+    }
+
+    /** The texts of a list, separated by commas. */
+    public static String joined(JsonNode texts) {
+        return texts.valueStream().map(JsonNode::asText).collect(Collectors.joining(", "));
+    }
+
+    /** That field of each element of a list. */
+    public static List<String> texts(JsonNode list, String field) {
+        return list.valueStream().map(each -> each.path(field).asText()).toList();
+    }
+
+    /** The first of these, for messages. */
+    public static String some(Collection<String> names) {
+        return names.stream().limit(SHOWN).collect(Collectors.joining(", ")) + (names.size() > SHOWN ? ", ..." : "");
+    }
+
+    public void print(PrintWriter out) {
+        lines().forEach(out::println);
+    }
+
+    /** Each column begins behind the longest line so far. */
+    public List<String> lines() {
+        List<StringBuilder> lines =
+                rows.stream().map(row -> new StringBuilder(row.get(0))).toList();
+        for (int column = 1; column < rows.get(0).size(); column++) {
+            int begin =
+                    GAP + lines.stream().mapToInt(StringBuilder::length).max().orElse(0);
+            for (int i = 0; i < lines.size(); i++) {
+                StringBuilder line = lines.get(i);
+                line.append(" ".repeat(begin - line.length()))
+                        .append(rows.get(i).get(column));
+            }
+        }
+        return lines.stream().map(StringBuilder::toString).toList();
+    }
+
+    /** One line without control characters. */
+    public static String printable(String text) {
+        return text.replaceAll("[\\p{Cc}\\p{Cf}]", " ");
+    }
+
+    /** Milliseconds since 1970 as local time; empty if there are none. */
+    public static String time(JsonNode millis) {
+        return millis.asLong() == 0 ? "" : time(millis.asLong());
+    }
+
+    /** Milliseconds since 1970 as local time. */
+    public static String time(long millis) {
+        return TIME.format(Instant.ofEpochMilli(millis).atZone(ZoneId.systemDefault()));
+    }
+
+    /** A zxid as people read it: epoch and counter, both decimal. */
+    public static String zxid(JsonNode value) {
+        long zxid = value.asLong();
+        return zxid == 0 ? "" : (zxid >>> 32) + ":" + (zxid & 0xffffffffL);
+    }
+}

@@ -1,5 +1,0 @@
-/** Commands for users, roles, tokens, and the record of who did what. */
-@NullMarked
-package io.latchkey.server.cli.access;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Reads and writes what other configuration centers export: their names and formats, as our keys. */
-@NullMarked
-package io.latchkey.server.cli.exports;
-
-import org.jspecify.annotations.NullMarked;

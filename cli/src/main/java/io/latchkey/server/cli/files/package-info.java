@@ -1,5 +1,0 @@
-/** Commands that turn keys into files and files into keys: at once, as a plan, or for as long as they run. */
-@NullMarked
-package io.latchkey.server.cli.files;
-
-import org.jspecify.annotations.NullMarked;

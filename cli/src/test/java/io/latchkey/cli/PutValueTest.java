@@ -1,0 +1,132 @@
+package io.latchkey.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.net.httpserver.HttpServer;
+import io.latchkey.cli.support.ExitCode;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URLDecoder;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What is typed as a value is what is published, or nothing is. */
+class PutValueTest {
+    private record Published(String value, String comment) {}
+
+    @TempDir
+    Path dir;
+
+    private final List<Published> published = new ArrayList<>();
+    private HttpServer server;
+
+    @BeforeEach
+    void start() throws IOException {
+        server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.createContext("/", exchange -> {
+            String comment = exchange.getRequestHeaders().getFirst("Latchkey-Comment");
+            published.add(new Published(
+                    new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8),
+                    comment == null ? "" : URLDecoder.decode(comment, StandardCharsets.UTF_8)));
+            byte[] answer = "{\"version\": 2}".getBytes(StandardCharsets.UTF_8);
+            exchange.getResponseHeaders().add("Content-Type", "application/json");
+            exchange.sendResponseHeaders(200, answer.length);
+            exchange.getResponseBody().write(answer);
+            exchange.close();
+        });
+        server.start();
+    }
+
+    @AfterEach
+    void stop() {
+        server.stop(0);
+    }
+
+    private CliRun put(String input, String... words) {
+        List<String> all = new ArrayList<>(List.of(
+                "put", "--api", "http://127.0.0.1:" + server.getAddress().getPort(), "jvm/flags"));
+        all.addAll(List.of(words));
+        return CliRun.withInput(input, all.toArray(String[]::new));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"-Xmx512m", "-1", "-0.5", "-", "@file", "", "a=b", "-Dkey=value", "-z"})
+    void a_value_that_can_be_nothing_else_is_published_as_it_is(String value) {
+        assertThat(put("from standard input", value).exitCode()).isEqualTo(ExitCode.OK);
+        assertThat(put("", "-m", "why", value).exitCode()).isEqualTo(ExitCode.OK);
+        assertThat(published).containsExactly(new Published(value, ""), new Published(value, "why"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"-mx512m", "-hello", "-ojson", "-h2"})
+    void what_can_be_the_value_or_an_option_is_refused_with_both_ways_to_say_it(String value) {
+        CliRun run = put("from standard input", value);
+        assertThat(run.exitCode()).isEqualTo(ExitCode.USAGE);
+        assertThat(run.err())
+                .contains("'" + value + "' is ambiguous: it can be the value or the option " + value.substring(0, 2))
+                .contains("latchkey put jvm/flags -- " + value);
+        assertThat(published).isEmpty();
+        assertThat(put("", "--", value).exitCode()).isEqualTo(ExitCode.OK);
+        assertThat(published).containsExactly(new Published(value, ""));
+    }
+
+    @Test
+    void options_go_on_to_be_read_beside_a_value() {
+        assertThat(put("", "30", "-mBlack Friday", "-ojson").exitCode()).isEqualTo(ExitCode.OK);
+        assertThat(published).containsExactly(new Published("30", "Black Friday"));
+        assertThat(put("", "--dry-run").exitCode()).isEqualTo(ExitCode.USAGE);
+        assertThat(put("", "-h").out()).contains("Usage");
+        assertThat(published).hasSize(1);
+    }
+
+    @Test
+    void who_writes_key_and_value_in_one_word_is_told_how_to_write_them() {
+        CliRun run = CliRun.withInput(
+                "", "put", "--api", "http://127.0.0.1:" + server.getAddress().getPort(), "orders/pool.max=30");
+        assertThat(run.exitCode()).isEqualTo(ExitCode.USAGE);
+        assertThat(run.err())
+                .endsWith("nothing was changed. To set orders/pool.max, run: latchkey put orders/pool.max 30\n");
+        assertThat(published).isEmpty();
+    }
+
+    @Test
+    void a_text_that_is_not_in_utf_8_is_published_with_a_warning_and_other_bytes_without() throws IOException {
+        Path file = dir.resolve("app.yml");
+        for (String encoding : List.of("GBK", "UTF-16")) {
+            Files.write(file, "# 数据库\r\n\tport: 1\n".getBytes(Charset.forName(encoding)));
+            CliRun run = put("", "--file", file.toString());
+            assertThat(run.exitCode()).isEqualTo(ExitCode.OK);
+            assertThat(run.err())
+                    .contains("not valid UTF-8")
+                    .endsWith("iconv -f " + encoding + " -t UTF-8 " + file + " | latchkey put jvm/flags\n");
+        }
+        Files.write(file, new byte[] {0x30, (byte) 0x82, 0, 1, (byte) 0xff});
+        assertThat(put("", "--file", file.toString()).err()).isEmpty();
+        assertThat(put("", "数据库").err()).isEmpty();
+        assertThat(published).hasSize(4);
+    }
+
+    /** As in a job whose variable is not set, or behind a command that has failed. */
+    @Test
+    void an_empty_value_has_to_be_meant() throws IOException {
+        for (CliRun run : List.of(put(""), put("", "--file", "-"))) {
+            assertThat(run.exitCode()).isEqualTo(ExitCode.USAGE);
+            assertThat(run.err()).contains("nothing was changed", "latchkey put jvm/flags ''");
+        }
+        assertThat(published).isEmpty();
+        Path empty = Files.createFile(dir.resolve("empty"));
+        assertThat(put("", "--file", empty.toString()).exitCode()).isEqualTo(ExitCode.OK);
+        assertThat(published).containsExactly(new Published("", ""));
+    }
+}

@@ -1,0 +1,65 @@
+package io.latchkey.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.net.httpserver.HttpServer;
+import io.latchkey.cli.support.ExitCode;
+import io.latchkey.client.testing.Ports;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** {@code status} asks each node that {@code --api} names. */
+class StatusTest {
+    private static HttpServer node(int id, String role) throws IOException {
+        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        byte[] answer = "{\"serverId\": %d, \"role\": \"%s\", \"serving\": true, \"epoch\": 5}"
+                .formatted(id, role)
+                .getBytes(StandardCharsets.UTF_8);
+        server.createContext("/api/v1/cluster", exchange -> {
+            exchange.getResponseHeaders().add("Content-Type", "application/json");
+            exchange.sendResponseHeaders(200, answer.length);
+            exchange.getResponseBody().write(answer);
+            exchange.close();
+        });
+        server.start();
+        return server;
+    }
+
+    @Test
+    void several_machines_are_a_line_each_and_one_that_is_not_there_is_told() throws IOException {
+        HttpServer first = node(1, "LEADING");
+        HttpServer second = node(2, "FOLLOWING");
+        try {
+            String both = "127.0.0.1:" + first.getAddress().getPort() + ",127.0.0.1:"
+                    + second.getAddress().getPort();
+            CliRun all = CliRun.of("status", "--api", both);
+            assertThat(all.exitCode()).isEqualTo(ExitCode.OK);
+            List<String> lines = all.out().lines().toList();
+            assertThat(lines).hasSize(3);
+            assertThat(lines.get(1)).startsWith("1 ").contains("leader", "yes");
+            assertThat(lines.get(2)).startsWith("2 ").contains("follower", "yes");
+
+            String nobody = "127.0.0.1:" + Ports.free();
+            CliRun one = CliRun.of("status", "--api", both + "," + nobody);
+            assertThat(one.exitCode()).isEqualTo(ExitCode.UNAVAILABLE);
+            assertThat(one.out().lines().toList().get(3)).contains(nobody, "unreachable", "NO");
+            assertThat(one.err()).contains("cannot connect to http://" + nobody);
+
+            first.createContext("/wrong", exchange -> {
+                exchange.sendResponseHeaders(404, -1);
+                exchange.close();
+            });
+            String path = both.split(",")[0] + "/wrong";
+            CliRun wrong = CliRun.of("status", "--api", path);
+            assertThat(wrong.out().lines().toList().get(1)).contains("unknown").doesNotContain("NO");
+            assertThat(wrong.err()).contains("no Latchkey API found at http://" + path + "; ", "without a path");
+        } finally {
+            first.stop(0);
+            second.stop(0);
+        }
+    }
+}

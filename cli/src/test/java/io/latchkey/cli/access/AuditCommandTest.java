@@ -1,0 +1,88 @@
+package io.latchkey.cli.access;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.latchkey.cli.CliRun;
+import io.latchkey.cli.OneNode;
+import io.latchkey.cli.support.ExitCode;
+import io.latchkey.server.settings.Settings;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The trail is asked for a key, an action and a time. */
+class AuditCommandTest {
+    private static final String KEY = "the administrator's own key";
+
+    @TempDir
+    private static Path dir;
+
+    private static OneNode server;
+    private static Path password;
+
+    @BeforeAll
+    static void start() throws Exception {
+        server = new OneNode(
+                dir.resolve("data"), Map.of(Settings.HTTP_ADMIN_KEY, KEY, Settings.HTTP_PASSWORD_ROUNDS, "10000"));
+        password = Files.writeString(dir.resolve("password"), "correct horse\n");
+        String key = Files.writeString(dir.resolve("key"), KEY + "\n").toString();
+        String file = password.toString();
+        server.done("users", "add", "ann", "--role", "admin", "--password-file", file, "--admin-key-file", key);
+        assertThat(run("put", "orders/pool.max", "1").exitCode()).isZero();
+        assertThat(run("put", "orders/db/url", "1").exitCode()).isZero();
+        assertThat(run("rm", "orders/db/url").exitCode()).isZero();
+    }
+
+    @AfterAll
+    static void stop() throws Exception {
+        server.close();
+    }
+
+    private static CliRun run(String... words) {
+        List<String> all = new ArrayList<>(List.of(words));
+        all.addAll(List.of("--user", "ann", "--password-file", password.toString()));
+        return server.run(all.toArray(String[]::new));
+    }
+
+    private static List<String> found(String... filter) {
+        List<String> words = new ArrayList<>(List.of("audit"));
+        words.addAll(List.of(filter));
+        CliRun run = run(words.toArray(String[]::new));
+        assertThat(run.exitCode()).as(run.err()).isZero();
+        return run.out()
+                .lines()
+                .skip(1)
+                .map(line -> line.replaceFirst(".* http +(.*?) +done +HTTP API \\(latchkey-cli.*", "$1")
+                        .replaceAll(" +", " "))
+                .toList();
+    }
+
+    @Test
+    void by_key_action_and_time() {
+        String made = "make config:orders/db/url";
+        String deleted = "delete config:orders/db/url";
+        assertThat(found("orders/db/url")).containsExactly(deleted, made);
+        assertThat(found("orders/db/")).containsExactly(deleted, made);
+        assertThat(found("orders")).contains(deleted, made, "make config:orders/pool.max");
+        assertThat(found("orders", "--action", "delete", "--since", "1h")).containsExactly(deleted);
+        assertThat(found("orders", "--since", "2020-01-01", "--until", "2020-01-02 18:30"))
+                .isEmpty();
+        assertThat(found("orders", "--until", "2020-01-01T00:00:00Z")).isEmpty();
+        assertThat(found("orders/db/", "--since", "2020-01-01T08:00:00+08:00")).hasSize(2);
+    }
+
+    @Test
+    void what_is_no_time_or_action_is_said() {
+        CliRun time = run("audit", "--until", "yesterday");
+        assertThat(time.exitCode()).isEqualTo(ExitCode.USAGE);
+        assertThat(time.err()).contains("invalid time 'yesterday'; use an age such as 2d");
+        assertThat(run("audit", "--action", "remove").err()).contains("valid actions: make, change, delete");
+        assertThat(run("audit", "--key", "orders/pool.max").err()).contains("as an argument, without --key");
+    }
+}

@@ -1,0 +1,161 @@
+package io.latchkey.cli.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.latchkey.cli.CliRun;
+import io.latchkey.cli.ThreeNodes;
+import io.latchkey.cli.support.ExitCode;
+import io.latchkey.client.ClientOptions;
+import io.latchkey.client.ConfigClient;
+import io.latchkey.client.ConfigView;
+import io.latchkey.client.testing.Waiting;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code latchkey put --wait} and {@code latchkey delivery}, with applications at each of three servers. */
+class DeliveryCommandTest {
+    private static final Duration LONG = Duration.ofMinutes(5);
+    private static final String PATIENCE = "300s";
+
+    @TempDir
+    private Path dir;
+
+    private record Application(ConfigClient client, ConfigView view) {
+        static Application start(String servers, String name) throws InterruptedException {
+            ConfigClient client = ConfigClient.connect(ClientOptions.builder(servers)
+                    .connectTimeout(LONG)
+                    .sessionTimeout(Duration.ofSeconds(40))
+                    .application(name)
+                    .owner(name + "@host")
+                    .build());
+            return new Application(client, client.view("orders").ready(LONG));
+        }
+    }
+
+    @Test
+    void each_application_is_counted_wherever_it_is_and_though_a_server_dies() throws Exception {
+        List<Application> applications = new ArrayList<>();
+        try (ThreeNodes nodes = new ThreeNodes(dir, Map.of())) {
+            applications.add(Application.start(nodes.clients(1) + "," + nodes.clients(2), "shop"));
+            applications.add(Application.start(nodes.clients(2) + "," + nodes.clients(1), "pay"));
+            applications.add(Application.start(nodes.clients(3) + "," + nodes.clients(1), "mail"));
+            String api = nodes.api(); // a server that has just lost its leader is passed over
+
+            CliRun put = CliRun.of("put", "orders/pool.max", "20", "--wait", PATIENCE, "--api", api);
+            assertThat(put.out()).as(put.err()).contains("3 of 3 instances have version 1");
+            for (Application each : applications) {
+                assertThat(each.view().getInt("pool.max", 0)).isEqualTo(20);
+            }
+            for (int id = 1; id <= 3; id++) {
+                awaitDelivery(nodes.api(id), "3 applied, 0 pending, 0 refused, 0 offline");
+            }
+            assertThat(CliRun.of("delivery", "orders", "--api", api).out())
+                    .contains("shop@host", "pay@host", "mail@host");
+
+            CliRun refused = CliRun.of("put", "orders/pool.max", "many", "--wait", PATIENCE, "--api", api);
+            assertThat(refused.exitCode()).isEqualTo(ExitCode.FAILED);
+            assertThat(refused.err())
+                    .contains(
+                            "0 of 3 instances have version 2",
+                            "mail (mail@host): refused: pool.max cannot be converted");
+
+            nodes.stop(3);
+            CliRun after = CliRun.of("put", "orders/pool.max", "40", "--wait", PATIENCE, "--api", api);
+            assertThat(after.out() + after.err()).contains("3 of 3 instances have version 3");
+            applications.forEach(each -> each.client().close());
+        }
+    }
+
+    @Test
+    void an_unconfirmed_change_succeeds_with_a_warning_unless_strict() throws Exception {
+        try (ThreeNodes nodes = new ThreeNodes(dir, Map.of())) {
+            Application shop = Application.start(nodes.clients(1), "shop");
+            ConfigView view = shop.view();
+            view.onChange(change -> {
+                if (change.key().equals("pool.max")) {
+                    view.markUnconfirmed(change.key(), "bean 'pool' was built from the previous value");
+                } else {
+                    view.markUnread(change.key(), "nothing has read it");
+                }
+            });
+            String api = nodes.api(2);
+            assertThat(CliRun.of("put", "orders/pool.max", "1", "--strict", "--api", api)
+                            .exitCode())
+                    .isEqualTo(ExitCode.USAGE);
+            CliRun.of("put", "orders/pool.max", "10", "--api", api);
+            awaitDelivery(api, "1 unconfirmed");
+
+            CliRun put = CliRun.of("put", "orders/pool.max", "20", "--wait", PATIENCE, "--api", api);
+            assertThat(put.exitCode()).as(put.err()).isZero();
+            assertThat(put.out()).contains("1 of 1 instance has version 2 (1 unconfirmed)");
+            assertThat(put.err()).contains("WARNING", "unconfirmed: pool.max: bean 'pool'");
+            assertThat(view.refused()).isEmpty();
+
+            HttpRequest olderCli = HttpRequest.newBuilder(URI.create(api + "/api/v1/namespaces/orders/delivery"))
+                    .header("User-Agent", "latchkey-cli/0.1.0-SNAPSHOT")
+                    .build();
+            assertThat(HttpClient.newHttpClient()
+                            .send(olderCli, BodyHandlers.ofString())
+                            .body())
+                    .contains("\"applied\":1", "\"state\":\"unconfirmed\"");
+
+            CliRun strict = CliRun.of("put", "orders/pool.max", "30", "--wait", "300ms", "--strict", "--api", api);
+            assertThat(strict.exitCode()).isEqualTo(ExitCode.FAILED);
+            awaitDelivery(api, "0 applied, 0 pending, 0 refused, 0 offline, 1 unconfirmed");
+            view.accept("pool.max");
+            awaitDelivery(api, "1 applied");
+
+            CliRun typo = CliRun.of("put", "orders/pool.mxa", "30", "--wait", PATIENCE, "--strict", "--api", api);
+            assertThat(typo.exitCode()).as(typo.err()).isZero();
+            assertThat(typo.err()).contains("WARNING: pool.mxa: nothing has read it");
+            shop.client().close();
+        }
+    }
+
+    private static void awaitDelivery(String api, String wanted) throws Exception {
+        Waiting.until(
+                api + " says " + wanted,
+                () -> CliRun.of("delivery", "orders", "--api", api).out().contains(wanted));
+    }
+
+    @Test
+    void a_change_is_tried_on_some_first() throws Exception {
+        try (ThreeNodes nodes = new ThreeNodes(dir, Map.of())) {
+            Application shop = Application.start(nodes.clients(), "shop");
+            String api = nodes.api();
+            assertThat(CliRun.of("put", "orders/pool.max", "20", "--wait", PATIENCE, "--api", api)
+                            .out())
+                    .contains("1 of 1 instance has version 1");
+            CliRun gray = CliRun.of("gray", "start", "orders/pool.max", "50", "--address", "127.0.0.1", "--api", api);
+            assertThat(gray.out()).as(gray.err()).contains("orders gray release 1: 1 instance receives it");
+            Waiting.until("it has it", () -> shop.view().getInt("pool.max", 0) == 50);
+            assertThat(CliRun.of("gray", "list", "orders", "--api", api).out()).contains("pool.max", "127.0.0.1");
+            CliRun other = CliRun.of("put", "orders/pool.max", "30", "--wait", PATIENCE, "--api", api);
+            assertThat(other.exitCode()).isEqualTo(ExitCode.FAILED);
+            assertThat(other.err())
+                    .contains("0 of 1 instance has version 2", "pool.max has a different value from gray release 1");
+            assertThat(CliRun.of("delivery", "orders", "--api", api).out()).contains("gray releases:", "127.0.0.1");
+            assertThat(CliRun.of("gray", "widen", "orders", "1", "--label", "zone=b", "--api", api)
+                            .out())
+                    .contains("0 instances now receive it");
+            Waiting.until("it has what is published", () -> shop.view().getInt("pool.max", 0) == 30);
+            assertThat(CliRun.of("gray", "promote", "orders", "1", "--api", api).exitCode())
+                    .as("30 came meanwhile")
+                    .isEqualTo(ExitCode.CONFLICT);
+            assertThat(CliRun.of("gray", "promote", "orders", "1", "--force", "--api", api)
+                            .out())
+                    .contains("promoted to all instances; orders release 3");
+            Waiting.until("it has it again", () -> shop.view().getInt("pool.max", 0) == 50);
+            shop.client().close();
+        }
+    }
+}

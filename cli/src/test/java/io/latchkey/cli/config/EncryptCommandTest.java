@@ -1,0 +1,32 @@
+package io.latchkey.cli.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.latchkey.cli.CliRun;
+import io.latchkey.cli.support.ExitCode;
+import io.latchkey.client.AesCipher;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Base64;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class EncryptCommandTest {
+    @TempDir
+    Path dir;
+
+    @Test
+    void an_application_with_the_key_reads_what_was_encrypted() throws Exception {
+        Path key = Files.writeString(dir.resolve("key"), Base64.getEncoder().encodeToString(new byte[32]) + "\n");
+        CliRun run = CliRun.withInput("correct horse\n", "encrypt", "--key-file", key.toString());
+        assertThat(run.exitCode()).as(run.err()).isZero();
+        String encrypted = run.out().strip();
+        assertThat(encrypted).startsWith(AesCipher.PREFIX);
+        assertThat(AesCipher.of(key).decrypt(encrypted.substring(AesCipher.PREFIX.length())))
+                .isEqualTo("correct horse");
+        Files.writeString(key, "c2hvcnQ=");
+        CliRun failed = CliRun.withInput("x", "encrypt", "--key-file", key.toString());
+        assertThat(failed.exitCode()).isEqualTo(ExitCode.FAILED);
+        assertThat(failed.err()).contains("cannot read a key from " + key + ": key 1 has 5 bytes");
+    }
+}

@@ -1,0 +1,43 @@
+package io.latchkey.cli.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.latchkey.cli.CliRun;
+import io.latchkey.cli.OneNode;
+import io.latchkey.cli.support.ExitCode;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What people see of formats at the command line. */
+class FormatCommandsTest {
+    @TempDir
+    private Path dir;
+
+    @Test
+    void what_is_no_document_is_refused_unless_it_is_meant() throws Exception {
+        String broken =
+                Files.writeString(dir.resolve("app.yaml"), "a: 1\n b: 2").toString();
+        try (OneNode server = new OneNode(dir.resolve("data"))) {
+            CliRun refused = server.run("put", "orders/app.yaml", "--file", broken);
+            assertThat(refused.err()).contains("'app.yaml' is not valid YAML: line 2, column 3", "--force");
+            assertThat(server.run("put", "orders/app.yaml", "--file", broken, "--force")
+                            .err())
+                    .contains("WARNING: 'app.yaml' is not valid YAML");
+
+            Path schema = Files.writeString(dir.resolve("schema.json"), "\uFEFF{\"required\": [\"max\"]}");
+            assertThat(server.done("formats", "orders")).isEqualTo("check: warn\n");
+            assertThat(server.done("formats", "orders", "teams/*", "--format", "yaml", "--schema", schema.toString()))
+                    .contains("teams/*  yaml    yes");
+            assertThat(server.run("put", "orders/teams/a", "min: 1").err()).contains("\"max\"", "schema");
+            assertThat(server.done("formats", "orders", "teams/*", "--remove", "--check", "refuse"))
+                    .isEqualTo("check: refuse\n");
+            assertThat(server.done("put", "orders/teams/a", "min: 1")).contains("version 1");
+
+            assertThat(server.run("drafts", "save", "orders/b.json", "{").err()).contains("WARNING: 'b.json'");
+            assertThat(server.run("drafts", "publish", "orders").exitCode()).isEqualTo(ExitCode.FAILED);
+            assertThat(server.done("drafts", "publish", "orders", "--force")).contains("1 key changed");
+        }
+    }
+}

@@ -1,0 +1,145 @@
+package io.latchkey.cli.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.latchkey.cli.CliRun;
+import io.latchkey.cli.OneNode;
+import io.latchkey.cli.support.ExitCode;
+import java.io.ByteArrayInputStream;
+import java.io.InputStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Folders and whole namespaces are deleted, and the command that is named brings them back. */
+class RecursiveRmTest {
+    @TempDir
+    static Path dir;
+
+    private static OneNode server;
+
+    @BeforeAll
+    static void start() throws Exception {
+        server = new OneNode(dir.resolve("data"));
+    }
+
+    @AfterAll
+    static void stop() throws Exception {
+        server.close();
+    }
+
+    private static void fill(String namespace) {
+        for (String key : new String[] {"db", "db/url", "db/user", "dbx", "rate"}) {
+            server.done("put", namespace + "/" + key, "of " + key);
+        }
+    }
+
+    private static String keys(String namespace) {
+        return server.done("ls", namespace, "--names")
+                .replace(namespace + "/", "")
+                .replace("\n", " ");
+    }
+
+    private static void takeBack(String output) {
+        String command = output.lines()
+                .filter(line -> line.startsWith("undo with: latchkey "))
+                .findFirst()
+                .orElseThrow();
+        server.done(command.substring("undo with: latchkey ".length()).split(" "));
+    }
+
+    @Test
+    void a_folder_goes_as_one_release_and_comes_back() {
+        fill("shop");
+        CliRun asked = server.run("rm", "shop/db/", "--recursive");
+        assertThat(asked.exitCode()).isEqualTo(ExitCode.FAILED);
+        assertThat(asked.err()).contains("delete 2 keys of shop/db/?", "nothing was changed");
+        assertThat(server.done("rm", "shop/db/", "-r", "--dry-run"))
+                .contains("- shop/db/url  (version 1)", "this would delete 2 keys of shop/db/");
+        assertThat(keys("shop")).isEqualTo("db db/url db/user dbx rate ");
+
+        String folder = server.done("rm", "shop/db/", "-r", "--yes", "-m", "moved");
+        assertThat(folder).contains("shop release 6, 2 keys changed");
+        assertThat(keys("shop")).isEqualTo("db dbx rate ");
+        takeBack(folder);
+        String withItsOwnValue = server.done("rm", "shop/db", "-r", "--yes");
+        assertThat(keys("shop")).isEqualTo("dbx rate ");
+        takeBack(withItsOwnValue);
+        assertThat(keys("shop")).isEqualTo("db db/url db/user dbx rate ");
+        assertThat(server.done("get", "shop/db")).isEqualTo("of db\n");
+    }
+
+    @Test
+    void a_namespace_goes_with_all_that_it_has_and_comes_back() {
+        fill("bank");
+        server.done("namespace", "bank", "--description", "ours");
+        server.done("drafts", "save", "bank/rate", "2");
+        server.done("gray", "start", "bank/rate", "3", "--percent", "5");
+        assertThat(server.run("rm", "bank").err()).contains("is not empty");
+        assertThat(server.run("rm", "bank", "-r").err())
+                .contains("the namespace bank with 5 keys, 1 draft, 1 gray release and its settings?");
+        String all = server.done("rm", "bank", "-r", "--yes");
+        assertThat(server.done("ls")).doesNotContain("bank");
+        takeBack(all);
+        assertThat(keys("bank")).isEqualTo("db db/url db/user dbx rate ");
+        assertThat(server.done("namespace", "bank")).contains("ours");
+        assertThat(server.done("drafts", "list", "bank")).contains("rate");
+        assertThat(server.done("gray", "list", "bank")).contains("rate");
+
+        server.done("rm", "bank/", "-r", "--yes");
+        assertThat(server.done("namespace", "bank")).contains("ours");
+        takeBack(server.done("rm", "bank", "-r", "--yes"));
+        assertThat(server.done("namespace", "bank")).as("without keys too").contains("ours");
+    }
+
+    @Test
+    void what_one_release_deletes_another_one_can_bring_back() {
+        for (String key : new String[] {"a", "b", "c"}) {
+            server.done("put", "big/" + key, key.repeat(900_000));
+        }
+        String all = server.done("rm", "big", "-r", "--yes");
+        assertThat(all).contains("--release 6,5,4 --with-settings");
+        takeBack(all);
+        assertThat(server.done("get", "big/c")).hasSize(900_001);
+    }
+
+    /** Whoever answers has seen the versions of before. */
+    @Test
+    void what_changes_before_the_answer_is_not_deleted() {
+        server.done("put", "race/a", "1");
+        server.done("put", "race/b", "1");
+        InputStream slow = new ByteArrayInputStream("yes\n".getBytes(StandardCharsets.UTF_8)) {
+            @Override
+            public synchronized int read(byte[] bytes, int from, int length) {
+                server.done("put", "race/b", "2");
+                return super.read(bytes, from, length);
+            }
+        };
+        StringWriter err = new StringWriter();
+        int exitCode = CliRun.commandLine(slow)
+                .setErr(new PrintWriter(err, true))
+                .execute("rm", "race", "--recursive", "--api", server.api());
+        assertThat(exitCode).as(err.toString()).isEqualTo(ExitCode.CONFLICT);
+        assertThat(err.toString()).contains("'b' (now version 2)", "nothing was changed");
+        assertThat(keys("race")).isEqualTo("a b ");
+    }
+
+    @Test
+    void what_can_not_be_meant_is_refused() {
+        server.done("put", "odd/a", "1");
+        assertThat(server.run("rm", "odd/a", "--dry-run").err()).contains("--dry-run requires --recursive");
+        assertThat(server.run("rm", "odd/a", "-r", "--if-version", "1").err())
+                .contains("--if-version cannot be combined");
+        assertThat(server.run("rm", "odd/b/", "-r", "--yes").exitCode()).isEqualTo(ExitCode.NOT_FOUND);
+        assertThat(server.run("rm", "none", "-r", "--yes").exitCode()).isEqualTo(ExitCode.NOT_FOUND);
+        assertThat(server.run("rollback", "odd/a", "--with-settings").exitCode())
+                .isEqualTo(ExitCode.USAGE);
+        assertThat(server.done("rm", "odd/a")).isEqualTo("odd/a deleted\n");
+        assertThat(server.done("rm", "odd")).isEqualTo("odd deleted\n");
+    }
+}

@@ -1,0 +1,160 @@
+package io.latchkey.cli.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.latchkey.cli.CliRun;
+import io.latchkey.cli.support.ExitCode;
+import io.latchkey.client.testing.Waiting;
+import io.latchkey.server.NodeProcess;
+import io.latchkey.server.NodeVerticle;
+import io.latchkey.server.ServerConfig;
+import io.latchkey.server.settings.Settings;
+import io.latchkey.server.settings.SettingsLoader;
+import io.vertx.core.Vertx;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Releases as people use them at the command line, with a server. */
+class ReleaseCommandsTest {
+    @TempDir
+    static Path dir;
+
+    private static Vertx vertx;
+    private static String api;
+
+    @BeforeAll
+    static void start() throws Exception {
+        ServerConfig config = ServerConfig.of(SettingsLoader.load(
+                null,
+                Map.of(),
+                Map.of(
+                        Settings.DATA_DIR, dir.resolve("data").toString(),
+                        Settings.CLIENT_PORT, "0",
+                        Settings.HTTP_PORT, "0")));
+        vertx = NodeProcess.vertx(config);
+        NodeVerticle node = new NodeVerticle(config, problem -> {
+            throw new AssertionError("nothing fatal happens here", problem);
+        });
+        Waiting.get(vertx.deployVerticle(node).toCompletionStage());
+        Waiting.until("it leads itself", node::isReady);
+        api = "http://127.0.0.1:" + node.httpPort();
+    }
+
+    @AfterAll
+    static void stop() throws Exception {
+        Waiting.get(vertx.close().toCompletionStage());
+    }
+
+    private static CliRun run(String... words) {
+        List<String> all = new ArrayList<>(List.of(words));
+        all.addAll(List.of("--api", api));
+        return CliRun.of(all.toArray(String[]::new));
+    }
+
+    private static String done(String... words) {
+        CliRun run = run(words);
+        assertThat(run.exitCode()).as(run.err()).isZero();
+        return run.out();
+    }
+
+    private static String file(String name, String content) throws Exception {
+        return Files.writeString(dir.resolve(name), content).toString();
+    }
+
+    @Test
+    void files_are_published_together_looked_at_and_taken_back() throws Exception {
+        String yaml = file("app.yaml", "pool: 10\nurl: a\n");
+        String json = file("limits.json", "{}\n");
+        assertThat(done("put", "orders", "-f", yaml, "-f", json, "-m", "first"))
+                .isEqualTo("orders release 1, 2 keys changed\n");
+        file("app.yaml", "pool: 20\nurl: a\n");
+        assertThat(done("put", "orders/", "-f", yaml, "--author", "ann", "-m", "more room"))
+                .isEqualTo("orders release 2, 1 key changed\n");
+        assertThat(done("put", "orders", "-f", yaml)).contains("nothing was changed");
+        assertThat(done("releases", "orders")).contains("ann", "more room", "app.yaml", "limits.json");
+        assertThat(done("release", "orders", "2"))
+                .contains("by ann: more room", "--- orders/app.yaml version 1", "-pool: 10", "+pool: 20", " url: a");
+        assertThat(done("get", "orders/app.yaml", "--at", "1")).isEqualTo("pool: 10\nurl: a\n");
+
+        done("put", "orders/app.yaml", "pool: 30");
+        CliRun conflict = run("rollback", "orders", "--release", "2");
+        assertThat(conflict.exitCode()).isEqualTo(ExitCode.CONFLICT);
+        assertThat(conflict.err()).contains("'app.yaml' (now version 3)");
+        assertThat(done("rollback", "orders", "--release", "2", "--force")).contains("release 4, 1 key changed");
+        assertThat(done("rollback", "orders", "--to-release", "3")).contains("release 5");
+        assertThat(done("get", "orders/app.yaml")).isEqualTo("pool: 30\n");
+        JsonNode listed = new ObjectMapper().readTree(done("releases", "orders", "-o", "json"));
+        assertThat(listed.path("releases").path(0).path("restores").asInt()).isEqualTo(3);
+    }
+
+    @Test
+    void drafts_are_compared_and_published() throws Exception {
+        done("put", "shop/rate", "1");
+        assertThat(done("drafts", "save", "shop/rate", "2", "-m", "more")).startsWith("shop/rate draft 1");
+        done("drafts", "save", "shop/new.txt", "-f", file("new.txt", "hello\n"));
+        assertThat(done("drafts", "list", "shop")).contains("rate", "more", "new.txt");
+        assertThat(done("drafts", "diff", "shop", "rate"))
+                .isEqualTo("--- rate version 1\n+++ rate draft 1\n@@ -1,1 +1,1 @@\n-1\n+2\n");
+        assertThat(run("drafts", "approve", "shop", "rate").err()).contains("must have the form KEY=N");
+        assertThat(run("drafts", "approve", "shop", "rate=1").err()).contains("signed-in user");
+        done("put", "shop/rate", "3");
+        CliRun outdated = run("drafts", "publish", "shop");
+        assertThat(outdated.exitCode()).isEqualTo(ExitCode.CONFLICT);
+        assertThat(outdated.err()).contains("'rate' (now version 2)");
+        done("drafts", "discard", "shop/rate");
+        assertThat(done("drafts", "publish", "shop", "-m", "go")).isEqualTo("shop release 3, 1 key changed\n");
+        done("drafts", "save", "shop/rate", "9", "--percent", "5", "--label", "zone=a");
+        assertThat(done("drafts", "list", "shop")).contains("zone=a 5%");
+        assertThat(done("drafts", "publish", "shop"))
+                .isEqualTo(
+                        "shop gray release 1 started; publish it to all instances with: latchkey gray promote shop 1\n");
+        assertThat(run("gray", "promote", "shop", "1", "--override").err()).contains("requires a reason");
+        assertThat(done("gray", "promote", "shop", "1")).contains("promoted to all instances", "1 key changed");
+        assertThat(done("get", "shop/new.txt")).isEqualTo("hello\n");
+        assertThat(done("search", "HELLO", "shop")).isEqualTo("shop/new.txt:1: hello\n");
+        assertThat(run("search", "nothing-has-this").exitCode()).isEqualTo(ExitCode.NOT_FOUND);
+        assertThat(done("namespace", "shop", "--revisions", "5", "--description", "ours"))
+                .contains("revisions", "5", "ours");
+        assertThat(run("namespace", "shop", "--review", "true").err()).contains("create users and sign in first");
+    }
+
+    @Test
+    void a_gray_release_replaces_what_came_meanwhile_by_force_alone() {
+        done("put", "bank/rate", "20");
+        assertThat(run("gray", "start", "bank/rate", "50", "--percent", "100").err())
+                .contains("--percent below 100", "latchkey put");
+        done("gray", "start", "bank/rate", "50", "--percent", "10");
+        done("put", "bank/rate", "5", "--author", "ben", "-m", "incident");
+        CliRun late = run("gray", "promote", "bank", "1");
+        assertThat(late.exitCode()).isEqualTo(ExitCode.CONFLICT);
+        assertThat(late.err()).contains("'rate' (now version 2)", "force the promotion");
+        assertThat(late.out())
+                .isEqualTo("--- rate version 2 by ben incident\n+++ rate gray release 1\n@@ -1,1 +1,1 @@\n-5\n+50\n");
+        assertThat(done("get", "bank/rate")).isEqualTo("5\n");
+        assertThat(done("gray", "promote", "bank", "1", "--force", "-o", "json"))
+                .startsWith("{");
+        assertThat(done("get", "bank/rate")).isEqualTo("50\n");
+    }
+
+    @Test
+    void what_can_not_be_meant_is_said() throws Exception {
+        String one = file("one", "1");
+        assertThat(run("put", "orders/key", "-f", one, "-f", one).err())
+                .contains("orders/key must be a namespace or end with a slash");
+        assertThat(run("put", "orders", "-f", one, "--if-version", "1").err()).contains("only to a single key");
+        assertThat(run("rollback", "orders").exitCode()).isEqualTo(ExitCode.USAGE);
+        assertThat(run("rollback", "orders/a", "1", "--at", "2").exitCode()).isEqualTo(ExitCode.USAGE);
+        assertThat(run("rollback", "orders/a", "--release", "2").err()).contains("latchkey rollback orders");
+        assertThat(run("releases", "none").exitCode()).isEqualTo(ExitCode.NOT_FOUND);
+        assertThat(run("get", "orders/a", "--at", "yesterday").err()).contains("2026-");
+    }
+}

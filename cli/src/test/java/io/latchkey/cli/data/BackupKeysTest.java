@@ -1,0 +1,138 @@
+package io.latchkey.cli.data;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.latchkey.cli.CliRun;
+import io.latchkey.cli.OneNode;
+import io.latchkey.cli.support.ExitCode;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Keys of a running server get back what they have in a backup. */
+class BackupKeysTest {
+    @TempDir
+    static Path dir;
+
+    private static OneNode server;
+
+    @BeforeAll
+    static void start() throws Exception {
+        server = new OneNode(dir.resolve("data"));
+    }
+
+    @AfterAll
+    static void stop() throws Exception {
+        server.close();
+    }
+
+    private static String backup(String name) {
+        String file = dir.resolve(name).toString();
+        server.done("backup", file);
+        return file;
+    }
+
+    private static void refused(CliRun run, int exitCode, String... words) {
+        assertThat(run.exitCode()).as(run.err()).isEqualTo(exitCode);
+        assertThat(run.err()).contains(words);
+    }
+
+    @Test
+    void one_key_comes_back_and_can_be_taken_back() {
+        server.done("put", "shop/pool", "20\n");
+        server.done("put", "shop/pool.size", "1");
+        String file = backup("key.backup");
+        server.done("put", "shop/pool", "30\n");
+        server.done("put", "shop/pool.size", "2");
+
+        String dry = server.done("restore", file, "--only", "shop/pool", "--dry-run");
+        assertThat(dry)
+                .contains("--- shop/pool version 2", "+++ shop/pool backup", "-30\n+20\n", "nothing was changed")
+                .doesNotContain("pool.size");
+        assertThat(server.done("get", "shop/pool")).isEqualTo("30\n");
+
+        assertThat(server.done("restore", file, "--only", "shop/pool", "-m", "too much"))
+                .contains("shop release 5, 1 key changed", "latchkey rollback shop --release 5\n");
+        assertThat(server.done("get", "shop/pool")).isEqualTo("20\n");
+        assertThat(server.done("get", "shop/pool.size")).isEqualTo("2\n");
+        assertThat(server.done("releases", "shop")).contains("too much");
+        server.done("rollback", "shop", "--release", "5");
+        assertThat(server.done("get", "shop/pool")).isEqualTo("30\n");
+    }
+
+    @Test
+    void a_folder_or_a_namespace_comes_back_as_one_release() throws Exception {
+        server.done("put", "bank/db/url", "a");
+        server.done("put", "bank/db/user", "b");
+        server.done("put", "bank/rate", "1");
+        String file = backup("folder.backup");
+        server.done("rm", "bank/db/url");
+        server.done("put", "bank/db/user", "x");
+        server.done("put", "bank/db/new", "n");
+        server.done("put", "bank/rate", "2");
+
+        String[] prune = {"restore", file, "--only", "bank/db/", "--prune", "--dry-run"};
+        assertThat(server.done(prune))
+                .contains("+ bank/db/url", "~ bank/db/user  (version 2)", "- bank/db/new  (version 1)")
+                .doesNotContain("rate");
+        JsonNode changes = new ObjectMapper()
+                .readTree(server.done("restore", file, "--only", "bank/db/", "--dry-run", "-o", "json"))
+                .path("changes");
+        assertThat(changes.toString())
+                .contains(
+                        "\"key\":\"db/url\",\"version\":0,\"before\":null,\"after\":{\"value\":\"a\"}",
+                        "\"before\":{\"value\":\"x\"},\"after\":{\"value\":\"b\"}");
+
+        CliRun folder = server.run("restore", file, "--only", "bank/db/");
+        assertThat(folder.out()).contains("2 keys changed");
+        assertThat(folder.err()).contains("1 key is missing from", "--prune deletes");
+        assertThat(server.done("get", "bank/db/new")).isEqualTo("n\n");
+        assertThat(server.done("get", "bank/rate")).isEqualTo("2\n");
+        assertThat(server.done("restore", file, "--only", "bank", "--prune")).contains("2 keys changed");
+        assertThat(server.done("ls", "bank", "--names")).isEqualTo("bank/db/url\nbank/db/user\nbank/rate\n");
+        assertThat(server.done("get", "bank/rate")).isEqualTo("1\n");
+    }
+
+    @Test
+    void what_is_too_much_for_one_release_is_taken_back_by_one_command() {
+        for (String key : new String[] {"a", "b", "c"}) {
+            server.done("put", "big/" + key, key.repeat(900_000));
+        }
+        String file = backup("big.backup");
+        server.done("put", "big/a", "1");
+        server.done("put", "big/b", "2");
+        CliRun run = server.run("restore", file, "--only", "big");
+        assertThat(run.err()).contains("big: the change is too large for one release and is split into 2 releases");
+        assertThat(run.out()).contains("latchkey rollback big --release 7,6\n");
+        assertThat(server.done("rollback", "big", "--release", "7,6")).contains("release 8, 1", "release 9, 1");
+        assertThat(server.done("get", "big/a") + server.done("get", "big/b")).isEqualTo("1\n2\n");
+    }
+
+    @Test
+    void what_can_not_be_meant_is_refused() throws Exception {
+        server.done("put", "odd/db/url", "1");
+        String file = backup("odd.backup");
+        refused(server.run("restore", file, "--only", "none"), ExitCode.NOT_FOUND, "no namespace 'none'", "odd");
+        refused(
+                server.run("restore", file, "--only", "odd/db"),
+                ExitCode.NOT_FOUND,
+                "no key odd/db; it contains db/url");
+        refused(server.run("restore", file, "--only", ""), ExitCode.USAGE, "is not a valid namespace");
+        refused(server.run("restore", file, "--only", "odd/db/url", "--prune"), ExitCode.USAGE, "is a key");
+        refused(
+                server.run("restore", file, "--only", "odd", "--replace"),
+                ExitCode.USAGE,
+                "--replace applies to the data directory");
+        refused(CliRun.of("restore", file, "--dry-run"), ExitCode.USAGE, "requires --only");
+        Path broken = Files.write(dir.resolve("broken"), new byte[] {1, 2, 3});
+        refused(server.run("restore", broken.toString(), "--only", "odd"), ExitCode.FAILED, broken.toString());
+        assertThat(server.done("releases", "odd").lines())
+                .as("the header and one release")
+                .hasSize(2);
+    }
+}

@@ -1,0 +1,109 @@
+package io.latchkey.cli.files;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.latchkey.cli.CliRun;
+import io.latchkey.cli.OneNode;
+import io.latchkey.cli.support.ExitCode;
+import io.latchkey.server.settings.Settings;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Files for a namespace whose values change by approved drafts only. */
+class ReviewedFilesTest {
+    private static final String KEY = "the administrator's own key";
+
+    @TempDir
+    private static Path dir;
+
+    private static OneNode server;
+    private static Path password;
+    private static Path files;
+
+    @BeforeAll
+    static void start() throws Exception {
+        server = new OneNode(
+                dir.resolve("data"), Map.of(Settings.HTTP_ADMIN_KEY, KEY, Settings.HTTP_PASSWORD_ROUNDS, "10000"));
+        password = Files.writeString(dir.resolve("password"), "correct horse\n");
+        Path key = Files.writeString(dir.resolve("key"), KEY + "\n");
+        server.done(
+                "users",
+                "add",
+                "ann",
+                "--role",
+                "admin",
+                "--password-file",
+                password.toString(),
+                "--admin-key-file",
+                key.toString());
+        files = dir.resolve("files");
+        for (String name : List.of("anybody/a", "bank/rate")) {
+            Files.createDirectories(files.resolve(name).getParent());
+            Files.writeString(files.resolve(name), "2");
+        }
+        done("put", "bank/rate", "1");
+        done("namespace", "bank", "--review", "true");
+    }
+
+    @AfterAll
+    static void stop() throws Exception {
+        server.close();
+    }
+
+    private static CliRun run(String... words) {
+        List<String> all = new ArrayList<>(List.of(words));
+        all.addAll(List.of("--user", "ann", "--password-file", password.toString()));
+        return server.run(all.toArray(String[]::new));
+    }
+
+    private static String done(String... words) {
+        CliRun run = run(words);
+        assertThat(run.exitCode()).as(run.err()).isZero();
+        return run.out();
+    }
+
+    @Test
+    void a_dry_run_says_that_a_review_is_needed() {
+        String folder = files.resolve("bank").toString();
+        assertThat(done("import", "bank", folder, "--on-conflict", "overwrite", "--dry-run"))
+                .contains("~ bank/rate", "bank: requires a review", "nothing was changed");
+        assertThat(done("apply", "-f", files.toString(), "--dry-run"))
+                .contains("+ anybody/a", "bank: requires a review")
+                .doesNotContain("anybody: needs");
+        assertThat(done("apply", "-f", files.toString(), "--dry-run", "-o", "json"))
+                .containsPattern("\"reviewNeeded\" ?: ?false")
+                .containsPattern("\"reviewNeeded\" ?: ?true");
+        assertThat(done("import", "bank", folder, "--on-conflict", "overwrite", "--dry-run", "--override", "-m", "now"))
+                .doesNotContain("review");
+        assertThat(done("import", "bank", folder, "--on-conflict", "skip", "--dry-run"))
+                .as("nothing would be changed")
+                .doesNotContain("review");
+    }
+
+    @Test
+    void no_namespace_changes_if_one_of_them_needs_a_review() {
+        CliRun apply = run("apply", "-f", files.toString());
+        assertThat(apply.exitCode()).isEqualTo(ExitCode.CONFLICT);
+        assertThat(apply.err()).contains("bank: requires a review", "nothing was changed");
+        assertThat(run("get", "anybody/a").exitCode()).isEqualTo(ExitCode.NOT_FOUND);
+    }
+
+    @Test
+    void a_reviewed_namespace_is_deleted_and_brought_back_past_its_review() {
+        done("put", "vault/rate", "1");
+        done("namespace", "vault", "--review", "true");
+        assertThat(run("rm", "vault", "-r", "--yes").exitCode()).isEqualTo(ExitCode.CONFLICT);
+        assertThat(done("rm", "vault", "-r", "--yes", "--override", "-m", "moved"))
+                .contains("latchkey rollback vault --release 2 --override -m REASON --with-settings\n");
+        done("rollback", "vault", "--release", "2", "--override", "-m", "WHY", "--with-settings");
+        assertThat(done("get", "vault/rate")).isEqualTo("1\n");
+        assertThat(run("put", "vault/rate", "2").err()).contains("requires review");
+    }
+}

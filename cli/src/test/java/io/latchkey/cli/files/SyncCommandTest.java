@@ -1,0 +1,374 @@
+package io.latchkey.cli.files;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.latchkey.cli.CliRun;
+import io.latchkey.cli.OneNode;
+import io.latchkey.cli.support.CliFailure;
+import io.latchkey.cli.support.ExitCode;
+import io.latchkey.server.settings.Settings;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Files that follow keys. Pipes tell when a command has run, so nobody waits for time to pass. */
+@Tag("e2e")
+class SyncCommandTest {
+    @TempDir
+    private Path dir;
+
+    private Path pipe(String name) throws Exception {
+        Path pipe = dir.resolve(name);
+        assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor())
+                .isZero();
+        return pipe;
+    }
+
+    private static String line(Path pipe) throws IOException {
+        while (true) {
+            try (BufferedReader reader = Files.newBufferedReader(pipe)) {
+                String line = reader.readLine();
+                if (line != null) { // else who has written the one before had not closed it yet
+                    return line;
+                }
+            }
+        }
+    }
+
+    @Test
+    void files_follow_through_releases_and_restarts_and_others_are_left_alone() throws Exception {
+        Path runs = pipe("runs");
+        Path conf = Files.createDirectories(dir.resolve("conf"));
+        Files.writeString(conf.resolve("mine"), "of somebody else");
+        ExecutorService background = Executors.newSingleThreadExecutor();
+        OneNode server = new OneNode(dir.resolve("data"));
+        int port = Integer.parseInt(server.api().replaceAll(".*:", ""));
+        try {
+            server.done("put", "web/site.conf", "one");
+            server.done("put", "web/more/a.conf", "a");
+            background.submit(() ->
+                    CliRun.of("sync", "web", conf.toString(), "--api", server.api(), "--exec", "echo ran > " + runs));
+            assertThat(line(runs)).isEqualTo("ran");
+            assertThat(Files.readString(conf.resolve("site.conf"))).isEqualTo("one");
+            CliRun second = server.run("sync", "web", conf.toString(), "--once");
+            assertThat(second.exitCode()).isEqualTo(ExitCode.FAILED);
+            assertThat(second.err())
+                    .contains("in use by another 'latchkey sync' (process "
+                            + ProcessHandle.current().pid() + " since ");
+
+            Path two = Files.writeString(dir.resolve("site.conf"), "two");
+            Path new_ = Files.writeString(dir.resolve("new.conf"), "new");
+            server.done("put", "web", "-f", two.toString(), "-f", new_.toString());
+            line(runs);
+            assertThat(Files.readString(conf.resolve("site.conf"))).isEqualTo("two");
+            assertThat(Files.readString(conf.resolve("new.conf"))).isEqualTo("new");
+
+            server.close();
+            try (OneNode again = new OneNode(dir.resolve("data"), port)) {
+                again.done("rm", "web/more/a.conf");
+                line(runs);
+                assertThat(conf.resolve("more")).doesNotExist();
+                again.done("put", "web/site.conf", "three");
+                line(runs);
+                assertThat(Files.readString(conf.resolve("site.conf"))).isEqualTo("three");
+            }
+            assertThat(Files.readString(conf.resolve("mine"))).isEqualTo("of somebody else");
+        } finally {
+            background.shutdownNow();
+        }
+    }
+
+    @Test
+    void once_it_writes_and_ends_and_knows_its_files_again() throws Exception {
+        Path conf = dir.resolve("conf");
+        try (OneNode server = new OneNode(dir.resolve("data"))) {
+            server.done("put", "web/a", "1");
+            server.done("put", "web/b", "1");
+            String[] once = {"sync", "web", conf.toString(), "--once"};
+            assertThat(server.done(once)).isEqualTo("a\nb\n");
+            assertThat(server.done(once)).isEmpty();
+            server.done("rm", "web/b");
+            assertThat(server.done(once)).isEqualTo("b\n");
+            assertThat(conf.resolve("b")).doesNotExist();
+
+            Files.writeString(conf.resolve("c"), "of somebody else");
+            server.done("put", "web/c", "2");
+            CliRun refused = server.run(once);
+            assertThat(refused.exitCode()).isEqualTo(ExitCode.FAILED);
+            assertThat(refused.err()).contains("c already exists", "--overwrite");
+            assertThat(Files.readString(conf.resolve("c"))).isEqualTo("of somebody else");
+            assertThat(server.done("sync", "web", conf.toString(), "--once", "--overwrite"))
+                    .isEqualTo("c\n");
+            for (String none : new String[] {"web/none", "web/none/"}) {
+                CliRun nothing = server.run("sync", none, dir.resolve("none").toString(), "--once");
+                assertThat(nothing.exitCode()).isEqualTo(ExitCode.NOT_FOUND);
+                assertThat(nothing.err()).contains(none + " not found");
+            }
+            assertThat(server.run("sync", "other", dir.resolve("o").toString(), "--once")
+                            .exitCode())
+                    .isEqualTo(ExitCode.NOT_FOUND);
+            server.done("put", "other/a", "1");
+            assertThat(server.run("sync", "other", conf.toString(), "--once").err())
+                    .contains("is synchronized with web");
+            server.done("put", "web/a", "3");
+            for (String exec : List.of("exit 7", "exit 8", "exit 0", "exit 9")) {
+                int wanted = exec.equals("exit 9") ? 0 : exec.charAt(exec.length() - 1) - '0';
+                assertThat(server.run("sync", "web", conf.toString(), "--once", "--exec", exec)
+                                .exitCode())
+                        .as("it runs until it has succeeded: %s", exec)
+                        .isEqualTo(wanted);
+            }
+        }
+    }
+
+    @Test
+    void a_key_whose_name_is_taken_stops_nothing() throws Exception {
+        Path conf = dir.resolve("conf");
+        try (OneNode server = new OneNode(dir.resolve("data"))) {
+            for (String key : List.of("a", ".latchkey-sync.json", "b/.latchkey-sync.lock", "b/.value")) {
+                server.done("put", "web/" + key, "1");
+            }
+            CliRun once = server.run("sync", "web", conf.toString(), "--once");
+            assertThat(once.exitCode()).as(once.err()).isZero();
+            assertThat(once.out()).isEqualTo("a\n");
+            assertThat(once.err())
+                    .contains("skipped key '.latchkey-sync.json'", "'b/.latchkey-sync.lock'", "'b/.value'");
+        }
+    }
+
+    /** Who can read the server's own key reads the values with it, but can't follow them. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void it_waits_until_it_may_read_again(boolean ownKey) throws Exception {
+        Path runs = pipe("runs");
+        Path conf = dir.resolve("conf");
+        String secret = "the administrator's own key";
+        Path key = ownKey ? dir.resolve("data/admin.key") : Files.writeString(dir.resolve("key"), secret);
+        Path password = Files.writeString(dir.resolve("password"), "correct horse\n");
+        Path token = dir.resolve("token");
+        ExecutorService background = Executors.newSingleThreadExecutor();
+        try (OneNode server =
+                new OneNode(dir.resolve("data"), ownKey ? Map.of() : Map.of(Settings.HTTP_ADMIN_KEY, secret))) {
+            server.done("put", "web/site.conf", "one");
+            Future<CliRun> sync = background.submit(() -> CliRun.of(
+                    "sync",
+                    "web",
+                    conf.toString(),
+                    "--api",
+                    server.api(),
+                    "--token-file",
+                    Files.writeString(token, "lk_none_yet").toString(),
+                    "--exec",
+                    "echo ran > " + runs));
+            assertThat(line(runs)).isEqualTo("ran");
+            String[] ann = {"--user", "ann", "--password-file", password.toString()};
+            server.done(with(
+                    List.of("users", "add", "ann", "--role", "admin", "--password-file", password.toString()),
+                    "--admin-key-file",
+                    key.toString()));
+            for (String value : List.of("two", "three")) { // after the first user, and after its token was revoked
+                server.done(with(List.of("put", "web/site.conf", value), ann));
+                String text = server.done(with(List.of("tokens", "create", "site", "--role", "service"), ann));
+                Files.writeString(token, text);
+                assertThat(line(runs)).isEqualTo("ran");
+                assertThat(conf.resolve("site.conf")).content().isEqualTo(value);
+                server.done(with(List.of("tokens", "revoke", text.split("_")[1]), ann));
+            }
+            background.shutdownNow();
+            assertThat(sync.get().err())
+                    .contains("sign in", "the files are unchanged, retrying")
+                    .doesNotContainPattern("(?m)^(.+)\\n\\1$"); // the same is told once
+        } finally {
+            background.shutdownNow();
+        }
+    }
+
+    private static String[] with(List<String> words, String... more) {
+        return Stream.concat(words.stream(), Stream.of(more)).toArray(String[]::new);
+    }
+
+    /** They come back before the restored servers write anything, or after these have written more than was lost. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 30})
+    void files_are_those_of_a_restored_backup_and_sync_and_watch_say_so(int newWrites) throws Exception {
+        Path runs = pipe("runs");
+        Path conf = dir.resolve("conf");
+        Path data = dir.resolve("data");
+        Path backup = dir.resolve("backup");
+        ExecutorService background = Executors.newFixedThreadPool(2);
+        OneNode server = new OneNode(data);
+        int port = Integer.parseInt(server.api().replaceAll(".*:", ""));
+        try {
+            server.done("put", "web/site.conf", "good");
+            server.done("backup", backup.toString());
+            server.done("put", "web/late.conf", "late");
+            server.done("put", "web/site.conf", "bad");
+            Future<CliRun> sync = background.submit(() ->
+                    CliRun.of("sync", "web", conf.toString(), "--api", server.api(), "--exec", "echo ran > " + runs));
+            Future<CliRun> watch = background.submit(() -> CliRun.of(
+                    "watch", "web/end", "--api", server.api(), "--count", "1", "--after", "1", "--timeout", "300s"));
+            assertThat(line(runs)).isEqualTo("ran");
+            assertThat(Files.readString(conf.resolve("site.conf"))).isEqualTo("bad");
+
+            server.close();
+            CliRun restored = CliRun.of("restore", backup.toString(), "--replace", "--data-dir", data.toString());
+            assertThat(restored.exitCode()).as(restored.err()).isZero();
+            if (newWrites > 0) {
+                try (OneNode elsewhere = new OneNode(data)) {
+                    for (int i = 0; i < newWrites; i++) {
+                        elsewhere.done("put", "other/key", "v" + i);
+                    }
+                }
+            }
+            try (OneNode again = new OneNode(data, port)) {
+                assertThat(line(runs)).isEqualTo("ran");
+                assertThat(Files.readString(conf.resolve("site.conf"))).isEqualTo("good");
+                assertThat(conf.resolve("late.conf")).doesNotExist();
+                // 'watch' tells nothing from before it is connected again
+                for (int i = 0; !watch.isDone(); i++) {
+                    again.done("put", "web/end", "v" + i);
+                    line(runs);
+                }
+                assertThat(watch.get().err()).contains("the cluster's data was replaced");
+            }
+            background.shutdownNow();
+            assertThat(sync.get().err()).contains("the cluster's data was replaced");
+        } finally {
+            background.shutdownNow();
+        }
+    }
+
+    /** The system ends the lock of a process, however that ends. */
+    @Test
+    void a_folder_is_free_again_when_its_process_is_killed() throws Exception {
+        Path folder = dir.resolve("conf");
+        Process holder = new ProcessBuilder(
+                        ProcessHandle.current().info().command().orElse("java"),
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        FolderHolder.class.getName(),
+                        folder.toString())
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
+        try {
+            assertThat(holder.inputReader().readLine()).isEqualTo("taken");
+            assertThatThrownBy(() -> SyncCommand.FolderLock.take(folder, said -> {}))
+                    .isInstanceOf(CliFailure.class)
+                    .hasMessageContaining("process " + holder.pid() + " since ");
+        } finally {
+            holder.destroyForcibly().waitFor();
+        }
+        SyncCommand.FolderLock.take(folder, said -> {}).close();
+        SyncCommand.FolderLock.take(folder, said -> {}).close();
+    }
+
+    /** Takes a folder and keeps it until it is killed. */
+    static final class FolderHolder {
+        private FolderHolder() {}
+
+        public static void main(String[] args) throws Exception {
+            SyncCommand.FolderLock lock = SyncCommand.FolderLock.take(Path.of(args[0]), said -> {});
+            System.out.println("taken");
+            System.in.read();
+            lock.close();
+        }
+    }
+
+    @Test
+    void many_changes_during_a_run_are_followed_by_one_more() throws Exception {
+        Path gate = pipe("gate");
+        Path runs = pipe("runs");
+        List<String> said = new ArrayList<>();
+        ChangeHook hook = new ChangeHook(
+                "read line < " + gate + "; echo $line > " + runs,
+                dir.resolve(ChangeHook.DUE),
+                Duration.ofDays(1),
+                said::add);
+        for (int i = 0; i < 20; i++) {
+            hook.changed();
+        }
+        for (String run : List.of("first", "second")) {
+            Files.writeString(gate, run + "\n");
+            assertThat(line(runs)).isEqualTo(run);
+        }
+        assertThat(hook.await()).as("a third would wait at the gate for ever").isZero();
+        assertThat(said).isEmpty();
+    }
+
+    @Test
+    void a_run_that_does_not_end_is_ended() throws Exception {
+        List<String> said = new CopyOnWriteArrayList<>();
+        ChangeHook hook =
+                new ChangeHook("exec sleep 1000", dir.resolve(ChangeHook.DUE), Duration.ofMillis(1), said::add);
+        hook.changed();
+        assertThat(hook.await()).isNotZero();
+        assertThat(said).anyMatch(line -> line.contains("--exec-timeout"));
+    }
+
+    @Test
+    void a_file_that_somebody_deletes_comes_back() throws Exception {
+        Path runs = pipe("runs");
+        Path conf = Files.createSymbolicLink(dir.resolve("conf"), Files.createDirectory(dir.resolve("elsewhere")));
+        ExecutorService background = Executors.newSingleThreadExecutor();
+        try (OneNode server = new OneNode(dir.resolve("data"))) {
+            server.done("put", "web/site.conf", "one");
+            background.submit(() ->
+                    CliRun.of("sync", "web", conf.toString(), "--api", server.api(), "--exec", "echo ran > " + runs));
+            assertThat(line(runs)).isEqualTo("ran");
+            Files.delete(conf.resolve("site.conf"));
+            assertThat(line(runs)).isEqualTo("ran");
+            assertThat(conf.resolve("site.conf")).content().isEqualTo("one");
+        } finally {
+            background.shutdownNow();
+        }
+    }
+
+    @Test
+    void one_key_may_be_one_file() throws Exception {
+        Path file = Files.writeString(dir.resolve("app.yaml"), "by the installation");
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r-----"));
+        try (OneNode server = new OneNode(dir.resolve("data"))) {
+            server.done("put", "web/conf/app.yaml", "a: 1");
+            server.done("put", "web/conf/other.yaml", "b: 1");
+            String[] once = {"sync", "web/conf/app.yaml", file.toString(), "--once", "--exec", "exit 3"};
+            assertThat(server.run(once).exitCode()).isEqualTo(3);
+            assertThat(server.run(once).exitCode())
+                    .as("it has not succeeded yet")
+                    .isEqualTo(3);
+            assertThat(file).content().isEqualTo("a: 1");
+            assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
+                    .isEqualTo("rw-r-----");
+            once[5] = "exit 0";
+            assertThat(server.run(once).exitCode()).isZero();
+            try (Stream<Path> all = Files.list(dir)) {
+                assertThat(all.map(each -> each.getFileName().toString()))
+                        .containsExactlyInAnyOrder("app.yaml", "data");
+            }
+            Path folder = Files.createDirectory(dir.resolve("folder"));
+            server.done("sync", "web/conf/app.yaml", folder.toString(), "--once");
+            assertThat(folder.resolve("app.yaml")).content().isEqualTo("a: 1");
+            Path link = Files.createSymbolicLink(dir.resolve("link"), file);
+            server.done("put", "web/conf/app.yaml", "a: 2");
+            server.done("sync", "web/conf/app.yaml", link.toString(), "--once");
+            assertThat(link).isSymbolicLink();
+            assertThat(file).content().isEqualTo("a: 2");
+        }
+    }
+}

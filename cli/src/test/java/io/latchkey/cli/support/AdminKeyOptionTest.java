@@ -1,0 +1,200 @@
+package io.latchkey.cli.support;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import io.latchkey.cli.CliRun;
+import io.latchkey.cli.LatchkeyCommand;
+import io.latchkey.server.ProcessContext;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+
+/** Which commands send the administrator's key, to a node that writes down what it is sent. */
+class AdminKeyOptionTest {
+    private static final String LOCK = """
+            {"locks": [{"path": "/locks/a", "held": 1, "holders": [{"entry": "x", "token": "1", "owner": "o"}]}],
+             "members": [{"serverId": 1, "kind": "VOTER"}, {"serverId": 4, "kind": "VOTER"}, {"serverId": 5, "kind": "NONE"}]}
+            """;
+
+    @TempDir
+    Path dir;
+
+    private final List<String> sent = new CopyOnWriteArrayList<>();
+    private HttpServer node;
+    /** If it is set, the node wants a key and says that it is there. */
+    private volatile @Nullable Path keyFile;
+
+    private volatile String type = "urn:latchkey:problem:admin-key-required";
+
+    @BeforeEach
+    void start() throws IOException {
+        node = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        node.createContext("/", this::answer);
+        node.start();
+    }
+
+    @AfterEach
+    void stop() {
+        node.stop(0);
+    }
+
+    private void answer(HttpExchange exchange) throws IOException {
+        sent.add(exchange.getRequestMethod() + " "
+                + exchange.getRequestHeaders().getOrDefault("Authorization", List.of())
+                + exchange.getRequestHeaders().getOrDefault("Latchkey-Author", List.of()));
+        boolean refuses = keyFile != null && !exchange.getRequestHeaders().containsKey("Authorization");
+        String text = refuses
+                ? "{\"type\": \"" + type + "\", \"detail\": \"no key\", \"keyFile\": \"" + keyFile + "\"}"
+                : LOCK;
+        byte[] body = text.getBytes(StandardCharsets.UTF_8);
+        exchange.sendResponseHeaders(refuses ? 401 : 200, body.length);
+        exchange.getResponseBody().write(body);
+        exchange.close();
+    }
+
+    private CliRun run(Map<String, String> environment, String... arguments) {
+        ProcessContext context = new ProcessContext(
+                environment, "the user", dir, InputStream.nullInputStream(), List.of("no-such-java"), action -> {});
+        StringWriter out = new StringWriter();
+        StringWriter err = new StringWriter();
+        CommandLine root = LatchkeyCommand.commandLine(context)
+                .setOut(new PrintWriter(out, true))
+                .setErr(new PrintWriter(err, true));
+        return new CliRun(root.execute(arguments), out.toString(), err.toString());
+    }
+
+    private Map<String, String> environment(Path key) {
+        return Map.of(
+                "LATCHKEY_API",
+                "http://127.0.0.1:" + node.getAddress().getPort(),
+                "LATCHKEY_ADMIN_KEY_FILE",
+                key.toString());
+    }
+
+    @Test
+    void commands_that_take_something_away_send_it_and_others_do_not() throws Exception {
+        Map<String, String> environment = environment(Files.writeString(dir.resolve("key"), "open sesame, please\n"));
+        for (String command : List.of(
+                "members add 4=d:1",
+                "members set 1=a:1",
+                "members remove 4",
+                "leader transfer",
+                "leader transfer --to 2")) {
+            assertThat(run(environment, command.split(" ")).exitCode())
+                    .as(command)
+                    .isZero();
+        }
+        assertThat(sent).hasSize(6).allSatisfy(s -> assertThat(s).contains("[Bearer open sesame, please]"));
+        sent.clear();
+        assertThat(run(environment, "locks", "a", "--force-release", "--reason", "x", "--yes")
+                        .exitCode())
+                .isZero();
+        assertThat(sent).containsExactly("GET [][]", "POST [Bearer open sesame, please][the%20user]");
+        sent.clear();
+        for (String command : List.of("put a/b c", "members", "leader", "locks")) {
+            run(environment, command.split(" "));
+        }
+        assertThat(sent).hasSizeGreaterThanOrEqualTo(4).noneMatch(s -> s.contains("Bearer"));
+    }
+
+    @Test
+    void of_a_file_that_the_node_names_nothing_but_a_key_of_its_own_making_is_sent() throws Exception {
+        Map<String, String> environment =
+                Map.of("LATCHKEY_API", environment(dir).get("LATCHKEY_API"));
+        Path file = dir.resolve("admin.key");
+        keyFile = file;
+        String key = "latchkey-admin-" + "x".repeat(43);
+        for (String other : List.of("a password", key + "y", key + "\nmore", "")) {
+            Files.writeString(file, other);
+            CliRun refused = run(environment, "leader", "transfer");
+            assertThat(refused.exitCode()).as(other).isEqualTo(ExitCode.FAILED);
+            assertThat(refused.err()).contains("no key");
+        }
+        assertThat(sent).hasSize(4).allMatch(s -> s.equals("POST [][]"));
+        Files.writeString(file, key + "\n");
+        assertThat(run(environment, "leader", "transfer").exitCode()).isZero();
+        assertThat(sent.get(5)).contains("[Bearer " + key + "]");
+    }
+
+    /** The node's words are for those who write requests themselves too. */
+    @Test
+    void who_has_no_key_is_told_the_option_and_no_header() {
+        JsonNode problem = ApiClient.JSON
+                .createObjectNode()
+                .put(
+                        "detail",
+                        "requires the admin key: send it as Authorization: Bearer KEY, or give" + " --admin-key-file");
+        assertThat(ApiClient.refusal(URI.create("http://localhost:8080"), 401, problem))
+                .hasMessage("requires the admin key: give --admin-key-file");
+    }
+
+    @Test
+    void on_the_machine_of_a_server_with_users_all_commands_find_its_key() throws Exception {
+        Map<String, String> environment =
+                Map.of("LATCHKEY_API", environment(dir).get("LATCHKEY_API"));
+        String key = "latchkey-admin-" + "x".repeat(43);
+        keyFile = Files.writeString(dir.resolve("admin.key"), key);
+        type = "urn:latchkey:problem:sign-in-required";
+        for (String command : List.of("members", "locks", "leader transfer", "members remove 4")) {
+            sent.clear();
+            assertThat(run(environment, command.split(" ")).exitCode())
+                    .as(command)
+                    .isZero();
+            assertThat(sent).first().asString().endsWith(" [][]");
+            assertThat(sent).last().asString().contains("[Bearer " + key + "]");
+        }
+        CliRun nameless = run(environment, "put", "orders/a", "1");
+        assertThat(nameless.exitCode()).isEqualTo(ExitCode.FAILED);
+        assertThat(nameless.err()).contains("latchkey login");
+        Files.writeString(dir.resolve("admin.key"), "something else");
+        CliRun refused = run(environment, "members");
+        assertThat(refused.exitCode()).isEqualTo(ExitCode.FAILED);
+        assertThat(refused.err()).contains("latchkey login");
+    }
+
+    @Test
+    void who_is_no_member_is_not_removed() {
+        for (String wrong : List.of("9", "5", "4 9")) {
+            CliRun refused = run(
+                    Map.of("LATCHKEY_API", environment(dir).get("LATCHKEY_API")),
+                    ("members remove " + wrong).split(" "));
+            assertThat(refused.exitCode()).as(wrong).isEqualTo(ExitCode.FAILED);
+            assertThat(refused.err()).contains("is not a member").contains("[1, 4]");
+        }
+        assertThat(sent).hasSize(3).allMatch(request -> request.startsWith("GET"));
+    }
+
+    @Test
+    void a_file_without_a_key_is_named_and_not_repeated() throws Exception {
+        CliRun none = run(environment(dir.resolve("none")), "leader", "transfer");
+        assertThat(none.exitCode()).isEqualTo(ExitCode.FAILED);
+        assertThat(none.err()).hasLineCount(1).contains("cannot read the admin key from " + dir.resolve("none"));
+        for (String wrong : List.of("", "open\nsesame", "öpen sesame")) {
+            CliRun run = run(environment(Files.writeString(dir.resolve("wrong"), wrong)), "leader", "transfer");
+            assertThat(run.exitCode()).isEqualTo(ExitCode.FAILED);
+            assertThat(run.err())
+                    .contains(dir.resolve("wrong") + " does not contain a valid admin key")
+                    .doesNotContain("sesame");
+        }
+        assertThat(sent).isEmpty();
+    }
+}

@@ -1,0 +1,210 @@
+package io.latchkey.server.audit;
+
+import io.latchkey.server.common.Attention;
+import io.latchkey.server.common.WorkerPool;
+import io.latchkey.zab.platform.BusyFiles;
+import io.latchkey.zab.platform.Rights;
+import io.latchkey.zab.tree.DataTree;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.SeekableByteChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.OpenOption;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileAttribute;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A file that gets a line of JSON for each record of the trail, for programs that collect logs. Each server writes all
+ * records. The file may be moved away at any time.
+ *
+ * <p>Its last line tells which record it has last, so a line and the knowledge of it are one write, which a crash can't
+ * separate. While the server is down, the file may be moved away too. So the server writes by a second name of the same
+ * file, which stays where it is. Only a file that was emptied says nothing: for that, the last line is kept once more.
+ */
+public final class AuditFile implements AuditCourier.Receiver {
+    private static final Logger log = LoggerFactory.getLogger(AuditFile.class);
+
+    /** Longer than any line. */
+    private static final int TAIL_BYTES = 1 << 20;
+
+    private static final String LINE_BEGINS = "{\"who\":\"";
+    private static final Set<OpenOption> APPEND =
+            Set.of(StandardOpenOption.CREATE, StandardOpenOption.APPEND, StandardOpenOption.WRITE);
+
+    private final Vertx vertx;
+    private final Path file;
+    /** The file that was written last, by another name. */
+    private final Path last;
+    /** Has the line that was written last. */
+    private final Path position;
+
+    private final Attention attention;
+
+    /** @param attention is told for how long the file can't be written, from the start on */
+    public AuditFile(Vertx vertx, Path file, Attention attention) {
+        this.vertx = vertx;
+        this.file = file;
+        this.last = file.resolveSibling("." + file.getFileName() + ".last");
+        this.position = file.resolveSibling("." + file.getFileName() + ".position");
+        this.attention = attention;
+    }
+
+    @Override
+    public Future<AuditPosition> position(DataTree tree) {
+        return done(() -> position(AuditTrail.end(tree)));
+    }
+
+    @Override
+    public Future<?> take(List<AuditRecord> records) {
+        return done(() -> {
+            write(records);
+            return records;
+        });
+    }
+
+    private <T> Future<T> done(Callable<T> work) {
+        return WorkerPool.AUDIT.run(vertx, work).onSuccess(done -> succeeded()).onFailure(this::failed);
+    }
+
+    private void succeeded() {
+        if (attention.over(Attention.AUDIT_FILE)) {
+            log.info("writing the audit log to {} has resumed", file);
+        }
+    }
+
+    /** It is tried again: somebody may have to make the directory first. */
+    private void failed(Throwable why) {
+        String reason = why instanceof AccessDeniedException
+                ? "permission denied"
+                : why instanceof NoSuchFileException ? "the directory does not exist" : why.toString();
+        String what = "cannot write the audit log to " + file + ": " + reason
+                + "; retrying for as long as the servers retain the records";
+        if (attention.lasts(Attention.AUDIT_FILE, what)) {
+            log.warn("{}", what);
+        }
+    }
+
+    /** @param end of the trail */
+    private AuditPosition position(AuditPosition end) throws IOException {
+        Files.newByteChannel(file, APPEND, rights(file)).close(); // to see whether it can be written
+        if (!Files.isRegularFile(file)) {
+            return end; // a pipe or a terminal
+        }
+        AuditPosition here = lastIn(file);
+        AuditPosition moved = lastIn(last);
+        if (here == null || (moved != null && here.isBefore(moved))) {
+            here = moved;
+        }
+        if (here == null && Files.exists(position)) {
+            here = AuditPosition.in(Files.readString(position));
+        }
+        // a new file begins with all there is, unless it would do so again and again
+        return here != null ? here : keep("") ? AuditPosition.START : end;
+    }
+
+    /** Which record a file has last; null for none. Cuts off a line that was not written to its end. */
+    private static @Nullable AuditPosition lastIn(Path path) throws IOException {
+        if (!Files.isRegularFile(path)) {
+            return null;
+        }
+        try (SeekableByteChannel channel =
+                Files.newByteChannel(path, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
+            ByteBuffer tail = ByteBuffer.allocate((int) Math.min(channel.size(), TAIL_BYTES));
+            long start = channel.size() - tail.capacity();
+            channel.position(start);
+            while (tail.hasRemaining() && channel.read(tail) >= 0) {
+                // reads on
+            }
+            // in which each byte is a character
+            String text = new String(tail.array(), StandardCharsets.ISO_8859_1);
+            int end = text.lastIndexOf('\n') + 1;
+            String torn = text.substring(end);
+            if (!torn.isEmpty() && (torn.startsWith(LINE_BEGINS) || LINE_BEGINS.startsWith(torn))) {
+                channel.truncate(start + end);
+            }
+            List<String> lines = text.substring(0, end).lines().toList();
+            for (int i = lines.size() - 1; i >= 0; i--) {
+                AuditPosition found = AuditPosition.in(lines.get(i));
+                if (found != null) {
+                    return found;
+                }
+            }
+            return null;
+        }
+    }
+
+    private void write(List<AuditRecord> records) throws IOException {
+        StringBuilder text = new StringBuilder();
+        records.forEach(record -> text.append(record.json().encode()).append('\n'));
+        Files.newByteChannel(file, APPEND, rights(file)).close(); // it may have been moved away
+        append(linked(), text.toString());
+        keep(records.get(records.size() - 1).json().encode());
+    }
+
+    /** The name by which it is found again, wherever it is moved to. */
+    private Path linked() {
+        if (!Files.isRegularFile(file)) {
+            return file;
+        }
+        try {
+            if (!Files.exists(last) || !Files.isSameFile(file, last)) {
+                Path next = file.resolveSibling("." + file.getFileName() + ".next");
+                BusyFiles.delete(next);
+                Files.createLink(next, file.toRealPath());
+                BusyFiles.move(next, last);
+            }
+            return last;
+        } catch (IOException | UnsupportedOperationException e) {
+            log.debug("cannot create a hard link to {}", file, e);
+            return file; // a file system without such names, or a directory of others
+        }
+    }
+
+    /** @return whether that was possible */
+    private boolean keep(String line) {
+        if (!Files.isRegularFile(file)) {
+            return false;
+        }
+        Path next = file.resolveSibling("." + file.getFileName() + ".next");
+        try {
+            BusyFiles.delete(next);
+            append(next, line);
+            BusyFiles.move(next, position);
+            attention.over(Attention.AUDIT_POSITION);
+            return true;
+        } catch (IOException e) {
+            String what = "cannot create position files next to " + file + " (" + e
+                    + "); after log rotation, records may be missing or duplicated";
+            if (attention.lasts(Attention.AUDIT_POSITION, what)) {
+                log.warn("{}", what);
+            }
+            return false;
+        }
+    }
+
+    private static void append(Path to, String text) throws IOException {
+        ByteBuffer bytes = StandardCharsets.UTF_8.encode(text);
+        try (SeekableByteChannel channel = Files.newByteChannel(to, APPEND, rights(to))) {
+            while (bytes.hasRemaining()) {
+                channel.write(bytes);
+            }
+        }
+    }
+
+    /** Of a new file: it tells who did what from where, to the server's user and group alone. */
+    private static FileAttribute<?>[] rights(Path file) throws IOException {
+        return Rights.of(file, "rw-r-----");
+    }
+}

@@ -1,0 +1,70 @@
+package io.latchkey.server.audit;
+
+import io.latchkey.server.security.authz.Provenance;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.DecodeException;
+import io.vertx.core.json.JsonObject;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The last record that somebody outside has got of the trail. It is stored as that record's own line, so a file of
+ * records tells its position itself.
+ *
+ * @param number {@link #UNKNOWN} in lines of earlier releases
+ */
+record AuditPosition(long timeMs, long zxid, long number) {
+    /** Nothing of the trail was brought yet. */
+    static final AuditPosition START = new AuditPosition(0, 0, -1);
+
+    private static final long UNKNOWN = -2;
+
+    static AuditPosition of(AuditRecord record) {
+        return new AuditPosition(record.timeMs(), record.zxid(), record.number());
+    }
+
+    /** Null if the line is no record. */
+    static @Nullable AuditPosition in(String line) {
+        try {
+            JsonObject json = new JsonObject(Buffer.buffer(line));
+            Long timeMs = json.getLong("timeMs");
+            String zxid = json.getString("zxid");
+            return timeMs == null || zxid == null
+                    ? null
+                    : new AuditPosition(timeMs, Long.parseLong(zxid), json.getLong("number", UNKNOWN));
+        } catch (DecodeException | ClassCastException | NumberFormatException e) {
+            return null;
+        }
+    }
+
+    boolean isBefore(AuditPosition other) {
+        return zxid != other.zxid ? zxid < other.zxid : number < other.number;
+    }
+
+    /** Whether a record comes after it: a restored backup may give numbers again, but never a zxid. */
+    boolean isBefore(long recordZxid, long recordNumber) {
+        return recordZxid > zxid || (recordZxid == zxid && number != UNKNOWN && recordNumber > number);
+    }
+
+    /** What a reader must be told before that record, since it is not the next; null if it is. */
+    @Nullable
+    AuditRecord missingBefore(AuditRecord next) {
+        long from = number + 1;
+        if (number == UNKNOWN || next.number() <= from) {
+            return null;
+        }
+        long to = next.number() - 1;
+        String records = from == to ? "record " + from + " is" : "records " + from + " to " + to + " are";
+        return new AuditRecord(
+                next.timeMs(),
+                next.zxid(),
+                to,
+                AuditRecord.tell(
+                        Provenance.SERVER,
+                        "miss",
+                        "audit trail",
+                        records + " no longer retained",
+                        "written " + (timeMs == 0 ? "" : "after " + Instant.ofEpochMilli(timeMs) + " and ") + "before "
+                                + Instant.ofEpochMilli(next.timeMs())));
+    }
+}

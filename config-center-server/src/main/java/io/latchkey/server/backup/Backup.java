@@ -1,0 +1,105 @@
+package io.latchkey.server.backup;
+
+import io.latchkey.server.replica.Claim;
+import io.latchkey.zab.codec.FormatException;
+import io.latchkey.zab.codec.TreeFormat;
+import io.latchkey.zab.storage.BackupFile;
+import io.latchkey.zab.storage.Corruption;
+import io.latchkey.zab.tree.Acl;
+import io.latchkey.zab.tree.CreateMode;
+import io.latchkey.zab.tree.DataTree;
+import io.latchkey.zab.tree.Id;
+import io.latchkey.zab.tree.Request;
+import io.latchkey.zab.tree.Submission;
+import io.latchkey.zab.tree.ZNode;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.SequenceInputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** A backup: a file with checksums that holds the tree as it was at one zxid. */
+public final class Backup {
+    private static final String PATH = Claim.BACKUP;
+
+    private static final List<Acl> READ_ONLY = List.of(new Acl(Acl.READ, Id.ANYONE));
+
+    private static final int SIGNATURE_BYTES = 20;
+
+    private Backup() {}
+
+    /** Takes a while for a large tree. Other threads may use the tree meanwhile. */
+    public static void write(DataTree tree, OutputStream out) throws IOException {
+        BackupFile.write(out, tree.zxid(), body -> TreeFormat.write(tree, body));
+    }
+
+    /**
+     * Reads and verifies a backup file. Named pipes are supported.
+     *
+     * @throws IOException if the file is missing, corrupt, truncated or not a backup
+     */
+    public static DataTree read(Path file) throws IOException {
+        if (Files.isDirectory(file)) {
+            throw new IOException(file + " is a directory; specify a backup file");
+        }
+        try (InputStream in = Files.newInputStream(file)) {
+            return read(in, file.toString());
+        } catch (NoSuchFileException e) {
+            throw new IOException("file " + file + " does not exist", e);
+        }
+    }
+
+    /**
+     * Reads and verifies a backup from a stream.
+     *
+     * @param name identifies the stream in error messages
+     * @throws IOException if the stream is corrupt, truncated or not a backup
+     */
+    public static DataTree read(InputStream source, String name) throws IOException {
+        byte[] start = source.readNBytes(SIGNATURE_BYTES);
+        try {
+            return BackupFile.read(
+                    new SequenceInputStream(new ByteArrayInputStream(start), source), name, TreeFormat::read);
+        } catch (Corruption e) {
+            String other = otherKind(new String(start, StandardCharsets.ISO_8859_1));
+            throw other == null ? e : new IOException(name + " is not a valid backup: " + other, e);
+        } catch (FormatException e) {
+            throw new IOException(name + " is corrupt: " + e.getMessage(), e);
+        }
+    }
+
+    /** Recognizes compressed and encrypted files by their first bytes. */
+    private static @Nullable String otherKind(String first) {
+        if (first.isEmpty()) {
+            return "the file is empty";
+        } else if (first.startsWith("\u001f\u008b") || first.startsWith("(\u00b5/\u00fd")) {
+            return "the file is compressed; decompress it first, for example: gunzip -c FILE | latchkey restore -";
+        }
+        // the second is how gpg begins a message to a key, the third one with a password
+        return first.startsWith("age-encryption")
+                        || first.startsWith("-----BEGIN")
+                        || first.matches("(?s)[\u0084\u0085\u008c\u00c1\u00c3].*")
+                ? "the file appears to be encrypted; decrypt it first, for example: gpg -d FILE | latchkey restore -"
+                : null;
+    }
+
+    /** To be submitted when a backup is complete: a node of the tree changes with each. */
+    public static Submission taken(DataTree tree) {
+        return Submission.ofServer(
+                tree.node(PATH) == null
+                        ? new Request.Create(PATH, null, READ_ONLY, CreateMode.PERSISTENT)
+                        : new Request.SetData(PATH, null, Request.ANY_VERSION));
+    }
+
+    /** When one was last taken, of whichever server, in ms since 1970; 0 if none was. */
+    public static long lastMs(DataTree tree) {
+        ZNode node = tree.node(PATH);
+        return node == null ? 0 : node.stat().mtime();
+    }
+}

@@ -1,0 +1,71 @@
+package io.latchkey.server.backup;
+
+import io.latchkey.zab.codec.FormatException;
+import io.latchkey.zab.codec.TxnFormat;
+import io.latchkey.zab.core.Proposal;
+import io.latchkey.zab.core.QuorumConfig;
+import io.latchkey.zab.storage.Journal.JournalRecord;
+import io.latchkey.zab.storage.RecordVisitor;
+import io.latchkey.zab.tree.Txn.TxnRecord;
+import io.latchkey.zab.tree.TxnText;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One record of a journal that holds a transaction.
+ *
+ * @param inHistory whether the history holds it now; otherwise it was cut off, truncated, or a snapshot took its place
+ * @param txn null if it can't be decoded
+ * @param config the configuration that comes with it, if one does
+ */
+public record TxnReport(
+        RecordVisitor.Position position,
+        long zxid,
+        int bytes,
+        boolean inHistory,
+        @Nullable TxnRecord txn,
+        @Nullable QuorumConfig config) {
+
+    /**
+     * All records of that zxid in the journal, in their order. There may be several, since a truncated transaction may
+     * have been written again.
+     */
+    public static List<TxnReport> find(Path directory, @Nullable Path logDir, long zxid) throws IOException {
+        List<RecordVisitor.Position> positions = new ArrayList<>();
+        List<Proposal> proposals = new ArrayList<>();
+        DataSet data = DataSet.read(directory, logDir, (position, step) -> {
+            if (step instanceof JournalRecord.Append append && append.proposal().zxid() == zxid) {
+                positions.add(position);
+                proposals.add(append.proposal());
+            }
+        });
+        boolean held = data.proposal(zxid) != null;
+        List<TxnReport> reports = new ArrayList<>();
+        for (int i = 0; i < positions.size(); i++) {
+            Proposal proposal = proposals.get(i);
+            boolean last = i == positions.size() - 1;
+            reports.add(new TxnReport(
+                    positions.get(i), zxid, proposal.txn().length, held && last, decoded(proposal), proposal.config()));
+        }
+        return reports;
+    }
+
+    private static @Nullable TxnRecord decoded(Proposal proposal) {
+        try {
+            return TxnFormat.decode(proposal.txn());
+        } catch (FormatException e) {
+            return null;
+        }
+    }
+
+    /** What the transaction does, in one line. */
+    static String summary(Proposal proposal) {
+        TxnRecord txn = decoded(proposal);
+        return txn == null
+                ? "an undecodable transaction of " + proposal.txn().length + " bytes"
+                : TxnText.of(txn.txn()) + ", digest " + Long.toHexString(txn.digest());
+    }
+}

@@ -1,0 +1,127 @@
+package io.latchkey.server.common;
+
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One entry of the {@link MemoryLedger}: the bytes in use for one purpose, and their limit. Thread-safe. Threads that
+ * charge concurrently can exceed the limit by one charge each.
+ */
+public final class MemoryAccount {
+    /** The last eighth of a shared limit is reserved for callers that use {@link #hasReservedRoom}. */
+    private static final int RESERVE_PARTS = 8;
+
+    private final String name;
+    private final String purpose;
+    private final @Nullable MemoryAccount parent;
+    private final AtomicLong used = new AtomicLong();
+    private final AtomicLong rejections = new AtomicLong();
+    private volatile long limit;
+
+    /** @param parent is also charged for everything that this account is charged for; null for none */
+    MemoryAccount(String name, String purpose, long limit, @Nullable MemoryAccount parent) {
+        this.name = name;
+        this.purpose = purpose;
+        this.limit = limit;
+        this.parent = parent;
+    }
+
+    public String name() {
+        return name;
+    }
+
+    /** What the memory is used for, as a noun phrase for operators. */
+    public String purpose() {
+        return purpose;
+    }
+
+    public long used() {
+        return used.get();
+    }
+
+    public long limit() {
+        return limit;
+    }
+
+    /** Overrides the limit that was derived from the heap size. An increase also raises the parent's limit. */
+    public void setLimit(long bytes) {
+        if (parent != null && bytes > limit) {
+            parent.setLimit(parent.limit + bytes - limit);
+        }
+        limit = bytes;
+    }
+
+    public boolean isFull() {
+        return used.get() >= limit;
+    }
+
+    /** Whether the usage is above three quarters of the limit. Stalled connections are closed in that state. */
+    public boolean isUnderPressure() {
+        return used.get() > limit - limit / 4;
+    }
+
+    /** Whether memory that could not be rejected has driven the usage to twice the limit. */
+    public boolean isOverdrawn() {
+        return used.get() / 2 > limit;
+    }
+
+    /** Whether the bytes fit without using the parent's reserve. */
+    public boolean hasRoom(long bytes) {
+        return used.get() + bytes <= limit
+                && (parent == null || parent.used() + bytes <= parent.limit - parent.limit / RESERVE_PARTS);
+    }
+
+    /** Whether the bytes fit if the parent's reserve is used. This is for sessions and locks. */
+    public boolean hasReservedRoom(long bytes) {
+        return used.get() + bytes <= limit && (parent == null || parent.hasReservedRoom(bytes));
+    }
+
+    /** Charges the bytes if they fit; otherwise counts a rejection. */
+    public boolean tryCharge(long bytes) {
+        return chargeIf(hasRoom(bytes), bytes);
+    }
+
+    /** Like {@link #tryCharge}, but may use the parent's reserve. */
+    public boolean tryChargeReserved(long bytes) {
+        return chargeIf(hasReservedRoom(bytes), bytes);
+    }
+
+    /** Like {@link #tryCharge}, but an item that exceeds the whole limit is accepted while the account is nearly empty. */
+    public boolean tryChargeItem(long bytes) {
+        return chargeIf(hasRoomForItem(bytes), bytes);
+    }
+
+    public boolean hasRoomForItem(long bytes) {
+        return hasRoom(bytes) || used.get() <= limit / RESERVE_PARTS;
+    }
+
+    private boolean chargeIf(boolean fits, long bytes) {
+        if (fits) {
+            charge(bytes);
+        } else {
+            rejected();
+        }
+        return fits;
+    }
+
+    /** Charges memory that is already allocated, regardless of the limit. */
+    public void charge(long bytes) {
+        used.addAndGet(bytes);
+        if (parent != null) {
+            parent.charge(bytes);
+        }
+    }
+
+    public void release(long bytes) {
+        charge(-bytes);
+    }
+
+    /** Counts a request that was rejected, or a connection that was closed, because of this account. */
+    public void rejected() {
+        rejections.incrementAndGet();
+    }
+
+    public long rejections() {
+        return rejections.get();
+    }
+}

@@ -1,0 +1,75 @@
+package io.latchkey.server.common;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The memory that clients make this server hold in addition to the replicated data, on the heap and off it. All ports
+ * charge the same ledger. Thread-safe.
+ */
+public final class MemoryLedger {
+    /** A connection that holds buffers and makes no progress for this long is closed if its account is under pressure. */
+    public static final int STALL_MS = 2_000;
+
+    private static final int WARNING_PERCENT = 70;
+    private static final long MB = 1_000_000;
+
+    /** The sum of {@link #clients}, {@link #httpClients} and {@link #watches}. */
+    public final MemoryAccount connectionState;
+
+    public final MemoryAccount clients;
+    public final MemoryAccount httpClients;
+    public final MemoryAccount watches;
+    public final MemoryAccount requests;
+    public final MemoryAccount httpBodies;
+    public final MemoryAccount rendering;
+    public final MemoryAccount responses;
+    public final MemoryAccount sendBuffers;
+
+    public MemoryLedger(MemoryBudget budget) {
+        connectionState = new MemoryAccount(
+                "connectionState", "connections and watches together", budget.connectionState(), null);
+        clients = new MemoryAccount(
+                "clients",
+                "connections to the client port",
+                (long) budget.clients() * MemoryBudget.CLIENT_BYTES,
+                connectionState);
+        httpClients = new MemoryAccount(
+                "httpClients",
+                "HTTP and gRPC connections and their requests",
+                (long) budget.httpClients(false) * MemoryBudget.HTTP_CLIENT_BYTES,
+                connectionState);
+        watches = new MemoryAccount("watches", "watches and subscriptions", budget.watches(), connectionState);
+        requests = new MemoryAccount("requests", "requests on the client port", budget.requests(), null);
+        httpBodies = new MemoryAccount("http", "HTTP and gRPC request bodies", budget.http(), null);
+        rendering = new MemoryAccount(
+                "rendering", "responses for Spring and Apollo clients that are being built", budget.responses(), null);
+        responses =
+                new MemoryAccount("responses", "responses and events that wait to be sent", budget.responses(), null);
+        sendBuffers = new MemoryAccount("sendBuffers", "socket output, off the heap", budget.sendBuffers(), null);
+    }
+
+    public List<MemoryAccount> accounts() {
+        return List.of(
+                clients,
+                httpClients,
+                watches,
+                connectionState,
+                requests,
+                httpBodies,
+                rendering,
+                responses,
+                sendBuffers);
+    }
+
+    /** Warnings about long-lived state that is close to its limit. Buffers fill up briefly in normal operation. */
+    public List<String> attention() {
+        return Stream.of(clients, httpClients, watches, connectionState)
+                .filter(account -> account.used() >= account.limit() / 100 * WARNING_PERCENT)
+                .map(
+                        account -> account.purpose() + " use " + account.used() * 100 / account.limit()
+                                + " percent of their memory limit of " + account.limit() / MB
+                                + " MB; new ones are rejected at the limit. Look for a client that leaks them, or increase the heap (-Xmx in jvm.options)")
+                .toList();
+    }
+}

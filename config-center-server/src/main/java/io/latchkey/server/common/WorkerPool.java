@@ -1,0 +1,45 @@
+package io.latchkey.server.common;
+
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.WorkerExecutor;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Thread pools that are separate from Vert.x's general worker pool, which client requests can occupy. Monitoring and the
+ * audit log therefore keep working under any load.
+ */
+public enum WorkerPool {
+    /** Metrics, self-checks and ZooKeeper's monitoring commands. */
+    MONITORING("latchkey-monitoring", 2),
+    /** Reading the audit log and delivering it to a file or a collector. */
+    AUDIT("latchkey-audit", 2),
+    /** Validating values against user-supplied schemas. */
+    VALIDATION("latchkey-validation", 2);
+
+    private final String threadName;
+    private final int threads;
+
+    WorkerPool(String threadName, int threads) {
+        this.threadName = threadName;
+        this.threads = threads;
+    }
+
+    /** Keeps the threads of all pools alive between tasks, until the calling verticle is undeployed. */
+    public static void retainAll(Vertx vertx) {
+        for (WorkerPool pool : values()) {
+            pool.open(vertx);
+        }
+    }
+
+    private WorkerExecutor open(Vertx vertx) {
+        return vertx.createSharedWorkerExecutor(threadName, threads);
+    }
+
+    /** Runs a blocking task. The future completes on the calling context. */
+    public <T extends @Nullable Object> Future<T> run(Vertx vertx, Callable<T> task) {
+        WorkerExecutor executor = open(vertx);
+        return executor.executeBlocking(task, false).andThen(done -> executor.close());
+    }
+}

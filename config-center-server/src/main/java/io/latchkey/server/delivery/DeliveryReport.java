@@ -1,0 +1,235 @@
+package io.latchkey.server.delivery;
+
+import io.latchkey.protocol.DeliveryNote;
+import io.latchkey.server.config.KeyChange;
+import io.latchkey.server.delivery.DeliveryTable.Known;
+import io.latchkey.server.delivery.Receipt.Presence;
+import io.latchkey.server.delivery.Receipt.Refusal;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What has become of published values at each client that follows them. This is the only place that says who has them:
+ * the application reads the published value, its beans, records and listeners have taken it, and nothing stands above
+ * it.
+ *
+ * @param latencies from the commit to the client's receipt in microseconds, sorted; of clients whose last receipt was
+ *                  for this change
+ */
+public record DeliveryReport(List<Client> clients, List<Long> latencies) {
+    private static final Comparator<Client> ORDER = Comparator.comparing(
+                    (Client client) -> client.known().who().application())
+            .thenComparing(client -> client.known().who().instance())
+            .thenComparing(client -> client.known().who().client())
+            .thenComparing(client -> client.known().who().feed());
+
+    /** What has become of the values at one client. Of several that are true, the first one counts. */
+    public enum State {
+        OFFLINE,
+        PENDING,
+        REFUSED,
+        /** It takes the value when it is started again. */
+        RESTART,
+        /** Another source of the application wins. */
+        OVERRIDDEN,
+        /** It has another value by a gray release. */
+        GRAY,
+        /** The value is bound, but something built from the previous value may still be in use. */
+        UNCONFIRMED,
+        APPLIED
+    }
+
+    /** The last change that concerns a client. */
+    public record Change(long zxid, long timeMs) {
+        public static final Change NONE = new Change(0, 0);
+    }
+
+    /** The values that clients should have. */
+    public interface Wanted {
+        /** Null if it has none of the keys. */
+        @Nullable
+        Change lastFor(FollowingClient who);
+
+        /** The version of a key; null if the key is not asked for. */
+        @Nullable
+        Integer version(String key);
+
+        /** Keys of which it has another value, each with the number of a gray release. */
+        Map<String, Integer> gray(FollowingClient who);
+
+        /**
+         * The last change of gray releases: a client has what {@link #gray} says only once it has that. 0 if nobody
+         * tells whether it has it.
+         */
+        long grayZxid(Known known);
+    }
+
+    /**
+     * @param sinceMs since when that is so
+     * @param refused keys that the application does not use as they are, with the reasons
+     * @param others  the same of keys that are not asked for
+     * @param unconfirmed requested keys whose previous value may still be in use
+     * @param unread  requested keys that nothing in the application has read
+     * @param gray    keys of which it has another value, each with the number of a gray release
+     */
+    public record Client(
+            Known known,
+            State state,
+            long sinceMs,
+            List<Refusal> refused,
+            List<Refusal> others,
+            List<Refusal> unconfirmed,
+            List<Refusal> unread,
+            Map<String, Integer> gray) {}
+
+    /** Sorted by application and instance. */
+    public static DeliveryReport of(List<Known> all, Wanted wanted) {
+        List<Client> clients = new ArrayList<>();
+        List<Long> latencies = new ArrayList<>();
+        Map<String, @Nullable Change> byPrefix = new HashMap<>(); // most clients follow the same keys
+        for (Known known : all) {
+            FollowingClient who = known.who();
+            if (!byPrefix.containsKey(who.prefix())) {
+                byPrefix.put(who.prefix(), wanted.lastFor(who));
+            }
+            Change last = byPrefix.get(who.prefix());
+            if (last != null) {
+                clients.add(client(known, last, wanted));
+                Receipt receipt = known.receipt();
+                if (last.zxid() != 0 && receipt.zxid() == last.zxid() && receipt.tookMicros() > 0) {
+                    latencies.add(receipt.tookMicros());
+                }
+            }
+        }
+        clients.sort(ORDER);
+        latencies.sort(Comparator.naturalOrder());
+        return new DeliveryReport(List.copyOf(clients), List.copyOf(latencies));
+    }
+
+    private static Client client(Known known, Change last, Wanted wanted) {
+        Receipt receipt = known.receipt();
+        Map<String, Integer> gray = wanted.gray(known.who());
+        List<Refusal> refused = new ArrayList<>();
+        List<Refusal> others = new ArrayList<>();
+        List<Refusal> unconfirmed = new ArrayList<>();
+        List<Refusal> unread = new ArrayList<>();
+        for (Refusal each : receipt.refused()) {
+            Integer version = wanted.version(each.key());
+            DeliveryNote kind = DeliveryNote.of(each.version(), each.reason());
+            if (kind != null) {
+                Refusal note = new Refusal(each.key(), DeliveryNote.mask(each.version()), kind.decode(each.reason()));
+                if (version != null && (note.isOf(version) || isOfGray(note, gray))) {
+                    (kind == DeliveryNote.UNREAD ? unread : unconfirmed)
+                            .add(new Refusal(note.key(), version, note.reason()));
+                }
+            } else if (version == null) {
+                others.add(each);
+            } else if (each.isOf(version) || isOfGray(each, gray)) {
+                refused.add(new Refusal(each.key(), version, each.reason()));
+            }
+        }
+        boolean here = receipt.presence() == Presence.CONNECTED;
+        long sinceMs = here ? Math.max(receipt.sinceMs(), last.timeMs()) : receipt.sinceMs();
+        State state = state(receipt, Math.max(last.zxid(), wanted.grayZxid(known)), refused, gray);
+        return new Client(
+                known,
+                state == State.APPLIED && !unconfirmed.isEmpty() ? State.UNCONFIRMED : state,
+                sinceMs,
+                List.copyOf(refused),
+                List.copyOf(others),
+                List.copyOf(unconfirmed),
+                List.copyOf(unread),
+                new TreeMap<>(gray));
+    }
+
+    private static boolean isOfGray(Refusal refusal, Map<String, Integer> gray) {
+        Integer release = gray.get(refusal.key());
+        return release != null && refusal.version() == Refusal.versionByGray(release);
+    }
+
+    private static State state(Receipt receipt, long zxid, List<Refusal> refused, Map<String, Integer> gray) {
+        if (receipt.presence() != Presence.CONNECTED) {
+            return State.OFFLINE;
+        }
+        if (receipt.zxid() < zxid) {
+            return State.PENDING;
+        }
+        return refused.stream()
+                .map(Refusal::state)
+                .min(Comparator.naturalOrder())
+                .orElse(gray.isEmpty() ? State.APPLIED : State.GRAY);
+    }
+
+    public int count(State state) {
+        return (int) clients.stream().filter(client -> client.state() == state).count();
+    }
+
+    /** The latency that this part of the clients has not exceeded; 0 if none is known. */
+    public long latency(double part) {
+        return latencies.isEmpty()
+                ? 0
+                : latencies.get((int) Math.min(latencies.size() - 1L, (long) Math.ceil(latencies.size() * part) - 1));
+    }
+
+    /** Which clients have another value than one asks for, by which gray release. */
+    public static final class GrayValues {
+        private final List<Part> parts = new ArrayList<>();
+
+        /** @param others its keys whose values are other ones */
+        private record Part(GrayRelease release, Set<String> keys, Set<String> others) {}
+
+        /**
+         * @param releases the one that counts comes first
+         * @param wanted what one asks for of a key; null if it is not asked for
+         */
+        public GrayValues(List<GrayRelease> releases, Function<String, @Nullable KeyChange> wanted) {
+            for (GrayRelease release : releases) {
+                Set<String> keys = new HashSet<>();
+                Set<String> others = new HashSet<>();
+                for (GrayRelease.Item item : release.items()) {
+                    String key = item.key().key();
+                    KeyChange change = wanted.apply(key);
+                    if (change != null) {
+                        keys.add(key);
+                        if (!Arrays.equals(item.value(), change.value())) {
+                            others.add(key);
+                        }
+                    }
+                }
+                if (!keys.isEmpty()) {
+                    parts.add(new Part(release, keys, others));
+                }
+            }
+        }
+
+        /** The number of the release for each key of which the client has another value. */
+        public Map<String, Integer> of(FollowingClient who) {
+            if (parts.isEmpty()) {
+                return Map.of();
+            }
+            Map<String, Integer> found = new HashMap<>();
+            Set<String> decided = new HashSet<>();
+            for (Part part : parts) {
+                if (part.release().audience().has(who, part.release().number())) {
+                    for (String key : part.keys()) {
+                        if (who.follows(key)
+                                && decided.add(key)
+                                && part.others().contains(key)) {
+                            found.put(key, part.release().number());
+                        }
+                    }
+                }
+            }
+            return found;
+        }
+    }
+}

@@ -1,0 +1,347 @@
+package io.latchkey.server.delivery;
+
+import io.latchkey.server.config.ConfigKey;
+import io.latchkey.server.config.ConfigRefusal;
+import io.latchkey.server.config.ConfigRefusal.Conflict;
+import io.latchkey.server.config.ConfigRefusal.Why;
+import io.latchkey.server.config.ConfigTree;
+import io.latchkey.server.config.ConfigWrite;
+import io.latchkey.server.config.ConfigWrite.Condition;
+import io.latchkey.server.config.Draft;
+import io.latchkey.server.config.DraftWrite;
+import io.latchkey.server.config.Edit;
+import io.latchkey.server.config.NamespaceSettings;
+import io.latchkey.server.config.ReleaseMark;
+import io.latchkey.server.config.Reviewers;
+import io.latchkey.server.security.authz.AccessRights;
+import io.latchkey.server.security.authz.AccessTree;
+import io.latchkey.zab.tree.CreateMode;
+import io.latchkey.zab.tree.DataTree;
+import io.latchkey.zab.tree.Request;
+import io.latchkey.zab.tree.Submission.Note;
+import io.latchkey.zab.tree.ZNode;
+import io.vertx.core.json.JsonObject;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Starts, changes and ends gray releases. The folder of a namespace has the last number as its data, and each change
+ * sets that data: so nobody misses one.
+ */
+public sealed interface GrayWrite extends ConfigWrite {
+    /** Gray releases of a namespace at a time, and keys of each. */
+    int RELEASES_MAX = 20;
+
+    int KEYS_MAX = 1_000;
+    int BYTES_MAX = 1_500_000;
+
+    private static int last(@Nullable ZNode folder) {
+        byte[] data = folder == null ? null : folder.data();
+        return data == null ? 0 : Integer.parseInt(new String(data, StandardCharsets.US_ASCII));
+    }
+
+    /** The number that the next gray release of a namespace gets. */
+    static int next(DataTree tree, String namespace) {
+        return last(tree.node(GrayReleases.path(namespace))) + 1;
+    }
+
+    private static byte[] number(int number) {
+        return Integer.toString(number).getBytes(StandardCharsets.US_ASCII);
+    }
+
+    /** Makes the change known, and fails if there was another one since this tree. */
+    private static Request change(ConfigTree center, String namespace, int last) {
+        ZNode folder = center.tree().node(GrayReleases.path(namespace));
+        return folder == null
+                ? ConfigTree.ownNode(GrayReleases.path(namespace), number(last))
+                : new Request.SetData(GrayReleases.path(namespace), number(last), folder.version());
+    }
+
+    private static GrayRelease find(ConfigTree center, String namespace, int number) {
+        for (GrayRelease release : GrayReleases.read(center.tree(), namespace)) {
+            if (release.number() == number) {
+                return release;
+            }
+        }
+        throw new ConfigRefusal(
+                Why.NO_KEY,
+                "gray release " + number + " not found in namespace '" + namespace
+                        + "'; it may have been promoted or aborted");
+    }
+
+    private static boolean isReviewed(ConfigTree center, String namespace) {
+        return NamespaceSettings.reviewedFor(center.tree(), namespace) != null;
+    }
+
+    private static void requireApproval(GrayRelease release) {
+        if (!release.approved()) {
+            throw new ConfigRefusal(
+                    Why.REVIEW_NEEDED,
+                    "gray release " + release.number() + " is not approved; abort it and save drafts for review");
+        }
+    }
+
+    /** @param isAsSeen whether nobody has changed that key since somebody looked at it */
+    private static void require(
+            ConfigTree center, GrayRelease release, Predicate<GrayRelease.Item> isAsSeen, String what) {
+        List<Conflict> conflicts = release.items().stream()
+                .filter(isAsSeen.negate())
+                .map(item -> new Conflict(item.key().key(), center.liveVersion(item.key())))
+                .toList();
+        if (!conflicts.isEmpty()) {
+            throw ConfigRefusal.changedSince(conflicts, what);
+        }
+    }
+
+    private static void removal(ConfigTree center, String namespace, GrayRelease release, List<Request> ops) {
+        String path = GrayReleases.path(namespace, release.number());
+        ZNode node = center.tree().node(path);
+        if (node != null) {
+            node.childNames().forEach(child -> ops.add(new Request.Delete(path + "/" + child, Request.ANY_VERSION)));
+        }
+        ops.add(new Request.Delete(path, Request.ANY_VERSION));
+        ops.add(change(center, namespace, last(center.tree().node(GrayReleases.path(namespace)))));
+    }
+
+    /**
+     * Gives some applications other values.
+     *
+     * @param wished its number and times are not used
+     * @param override whether it needs no approval
+     */
+    record Start(String namespace, GrayRelease wished, boolean override) implements GrayWrite {
+        @Override
+        public Plan plan(ConfigTree center) {
+            center.requireNamespace(namespace);
+            if (!wished.approved() && !override && isReviewed(center, namespace)) {
+                throw new ConfigRefusal(
+                        Why.REVIEW_NEEDED,
+                        "this namespace requires review; save drafts with gray release rules, have them approved, and"
+                                + " publish them");
+            }
+            requireSeen(center);
+            checkSize();
+            ZNode folder = center.tree().node(GrayReleases.path(namespace));
+            if (folder != null && folder.childCount() >= RELEASES_MAX) {
+                throw new ConfigRefusal(
+                        Why.TOO_LARGE,
+                        "namespace '" + namespace + "' has reached the limit of " + RELEASES_MAX
+                                + " gray releases; promote or abort one first");
+            }
+            int number = last(folder) + 1;
+            List<Request> ops = new ArrayList<>(center.ownFolders(GrayReleases.ROOT));
+            ops.add(change(center, namespace, number));
+            String path = GrayReleases.path(namespace, number);
+            GrayRelease made = wished.begun(center, wished.approved() || override);
+            ops.add(ConfigTree.ownNode(path, GrayReleases.encode(made)));
+            int place = 0;
+            for (GrayRelease.Item item : made.items()) {
+                ops.add(new Request.Create(
+                        path + "/" + place++,
+                        GrayReleases.encode(item),
+                        center.readers(item.key()),
+                        CreateMode.PERSISTENT));
+            }
+            return new Plan(ops, null, values());
+        }
+
+        /** Whoever has made his values from a version that is past would take back what came since. */
+        private void requireSeen(ConfigTree center) {
+            require(
+                    center,
+                    wished,
+                    item -> item.base() == GrayRelease.Item.ANY || item.base() == center.liveVersion(item.key()),
+                    "Review the current versions and retry");
+        }
+
+        /** They are stored apart from what everybody gets. */
+        private Map<ConfigKey, byte[]> values() {
+            Map<ConfigKey, byte[]> values = new HashMap<>();
+            for (GrayRelease.Item item : wished.items()) {
+                byte[] value = item.value();
+                if (value != null) {
+                    values.put(item.key(), value);
+                }
+            }
+            return values;
+        }
+
+        private void checkSize() {
+            long bytes = 0;
+            for (GrayRelease.Item item : wished.items()) {
+                byte[] value = item.value();
+                bytes += value == null ? 0 : value.length;
+            }
+            if (wished.items().size() > KEYS_MAX || bytes > BYTES_MAX) {
+                throw new ConfigRefusal(
+                        Why.TOO_LARGE,
+                        "a gray release must not exceed " + KEYS_MAX + " keys or " + BYTES_MAX
+                                + " bytes of values, but has " + wished.items().size() + " keys and " + bytes
+                                + " bytes");
+            }
+        }
+    }
+
+    /**
+     * Gives it to more applications, or to fewer.
+     *
+     * @param seen the version of its audience that this one replaces; -1 for any
+     */
+    record Widen(String namespace, int number, Audience audience, int seen, Consumer<ConfigKey> allowed)
+            implements GrayWrite {
+        @Override
+        public Plan plan(ConfigTree center) {
+            GrayRelease release = find(center, namespace, number);
+            String path = GrayReleases.path(namespace, number);
+            center.requireSeen(path, seen, "the rules of gray release " + number + " in namespace '" + namespace + "'");
+            release.items().forEach(item -> allowed.accept(item.key()));
+            if (isReviewed(center, namespace)) {
+                requireApproval(release);
+            }
+            byte[] data = GrayReleases.encode(release.to(audience));
+            return new Plan(List.of(
+                    new Request.SetData(path, data, center.changes(path) - 1),
+                    change(center, namespace, last(center.tree().node(GrayReleases.path(namespace))))));
+        }
+    }
+
+    /** Ends it: all have again what is published. */
+    record Abort(String namespace, int number, Consumer<ConfigKey> allowed) implements GrayWrite {
+        @Override
+        public Plan plan(ConfigTree center) {
+            GrayRelease release = find(center, namespace, number);
+            release.items().forEach(item -> allowed.accept(item.key()));
+            List<Request> ops = new ArrayList<>();
+            removal(center, namespace, release, ops);
+            return new Plan(ops);
+        }
+    }
+
+    /**
+     * What somebody knows who publishes a gray release for everybody.
+     *
+     * @param versions of keys that he has seen live, 0 for none; of the others he knows what was live when it began
+     * @param force whether his values replace any others
+     */
+    record Seen(Map<String, Integer> versions, boolean force) {
+        public Seen {
+            versions = Map.copyOf(versions);
+        }
+
+        private boolean isLive(ConfigTree center, GrayRelease release, GrayRelease.Item item) {
+            Integer version = versions.get(item.key().key());
+            return version == null
+                    ? !GrayReleases.isOutdated(center, release, item)
+                    : version == center.liveVersion(item.key());
+        }
+    }
+
+    /**
+     * Publishes its values for everybody, as one release, and ends it. Where drafts are reviewed, these were approved
+     * already, in place of the values that were live then.
+     *
+     * @param override whether it needs no approval
+     */
+    record Promote(String namespace, int number, boolean override, Seen seen, Consumer<ConfigKey> allowed)
+            implements GrayWrite {
+        @Override
+        public Plan plan(ConfigTree center) {
+            GrayRelease release = find(center, namespace, number);
+            release.items().forEach(item -> allowed.accept(item.key()));
+            if (!override && isReviewed(center, namespace)) {
+                requireApproval(release);
+                require(
+                        center,
+                        release,
+                        item -> !GrayReleases.isOutdated(center, release, item),
+                        "The approval applies to the previously published values; abort the gray release and save new drafts");
+            } else if (!seen.force()) {
+                require(
+                        center,
+                        release,
+                        item -> seen.isLive(center, release, item) || item.isLive(center),
+                        "Compare the values, then force the promotion, or abort the gray release to keep the published values");
+            }
+            List<Edit> edits = new ArrayList<>();
+            for (GrayRelease.Item item : release.items()) {
+                boolean live = center.has(item.key());
+                if (live || item.value() != null) {
+                    // it replaces nothing that comes between this plan and its end
+                    Condition condition = live ? Condition.version(center.liveVersion(item.key())) : Condition.ABSENT;
+                    edits.add(new Edit(item.key(), item.value(), condition));
+                }
+            }
+            List<Request> ops = new ArrayList<>(Edit.requests(center, edits));
+            removal(center, namespace, release, ops);
+            return new Plan(ops, isReviewed(center, namespace) ? ReleaseMark.APPROVED : null, Map.of());
+        }
+    }
+
+    /**
+     * Publishes drafts: for everybody, or, if they say who gets them first, as a gray release. What was approved is
+     * just that, so both need the same approval.
+     *
+     * @param note names the author of a gray release, and says why
+     */
+    record GrayDrafts(DraftWrite.Publish publish, Note note) implements ConfigWrite {
+        @Override
+        public boolean isLong() {
+            return publish.isLong();
+        }
+
+        @Override
+        public Plan plan(ConfigTree center) {
+            List<Draft> drafts = publish.ready(center);
+            Start start = start(center, drafts);
+            if (start == null) {
+                return publish.plan(center);
+            }
+            Plan plan = start.plan(center).and(DraftWrite.Publish.removal(center, drafts));
+            return new Plan(plan.requests(), publish.mark(center), plan.beside());
+        }
+
+        /** Null if they go to everybody at once. */
+        private @Nullable Start start(ConfigTree center, List<Draft> drafts) {
+            String first = drafts.get(0).first();
+            for (Draft draft : drafts) {
+                if (!draft.first().equals(first)) {
+                    throw new ConfigRefusal(
+                            Why.NOT_ACCEPTED,
+                            "the drafts for '" + drafts.get(0).key().key() + "' and '"
+                                    + draft.key().key()
+                                    + "' have different gray release rules; publish them separately");
+                }
+            }
+            if (first.isEmpty()) {
+                return null;
+            }
+            JsonObject json = new JsonObject(first);
+            List<GrayRelease.Item> items = drafts.stream()
+                    .map(draft -> new GrayRelease.Item(draft.key(), draft.value(), draft.base()))
+                    .toList();
+            AccessRights rights = new AccessTree().of(center.tree());
+            boolean approved = publish.override() || drafts.stream().allMatch(draft -> draft.missing(rights) == 0);
+            int priority = json.getInteger("priority", 0);
+            return new Start(
+                    publish.namespace(),
+                    new GrayRelease(
+                            0,
+                            Audience.of(json),
+                            priority,
+                            note.author(),
+                            note.comment(),
+                            0,
+                            0,
+                            approved,
+                            Reviewers.of(drafts),
+                            items),
+                    false);
+        }
+    }
+}

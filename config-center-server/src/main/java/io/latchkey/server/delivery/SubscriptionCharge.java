@@ -1,0 +1,67 @@
+package io.latchkey.server.delivery;
+
+import io.latchkey.server.common.MemoryAccount;
+import io.vertx.core.Vertx;
+import java.util.List;
+import java.util.Map;
+
+/** The memory of one configuration subscription, including its record in the {@link DeliveryTable}. Not thread-safe. */
+public final class SubscriptionCharge {
+    /** The feed and the delivery records of a subscription with short names and few labels. */
+    private static final int BASE_BYTES = 1_536;
+
+    private static final int BASE_TEXT_BYTES = 768;
+    private static final int STRING_BYTES = 56;
+
+    private final MemoryAccount account;
+    private final long clientBytes;
+    private long charged;
+
+    public SubscriptionCharge(MemoryAccount account, FollowingClient who) {
+        this.account = account;
+        long bytes = bytes(who.namespace()) + bytes(who.prefix()) + bytes(who.application()) + bytes(who.instance());
+        for (Map.Entry<String, String> label : who.labels().entrySet()) {
+            bytes += bytes(label.getKey()) + bytes(label.getValue());
+        }
+        this.clientBytes = bytes;
+    }
+
+    private static long bytes(String text) {
+        return STRING_BYTES + 2L * text.length();
+    }
+
+    /** Charges the subscription with these refusals in its receipt. Returns false if the memory is not available. */
+    public boolean tryCharge(List<Receipt.Refusal> refused) {
+        long text = clientBytes;
+        for (Receipt.Refusal refusal : refused) {
+            text += bytes(refusal.key()) + bytes(refusal.reason());
+        }
+        long more = BASE_BYTES + Math.max(0, text - BASE_TEXT_BYTES) - charged;
+        if (more < 0) {
+            account.release(-more);
+        } else if (more > 0 && !account.tryCharge(more)) {
+            return false;
+        }
+        charged += more;
+        return true;
+    }
+
+    public void release() {
+        account.release(charged);
+        charged = 0;
+    }
+
+    /**
+     * Releases the charge of a client that has left. The delivery table retains a bounded number of such records for
+     * some minutes, so the excess of an unusually large record stays charged for that time.
+     */
+    public void releaseLater(Vertx vertx) {
+        long excess = Math.max(0, charged - BASE_BYTES);
+        account.release(charged - excess);
+        charged = 0;
+        if (excess > 0) {
+            MemoryAccount owner = account;
+            vertx.setTimer(DeliveryTable.LOST_MS, timer -> owner.release(excess));
+        }
+    }
+}

@@ -1,5 +1,0 @@
-/** Other clusters, which the admin UI shows beside this one. */
-@NullMarked
-package io.latchkey.server.http.clusters;
-
-import org.jspecify.annotations.NullMarked;

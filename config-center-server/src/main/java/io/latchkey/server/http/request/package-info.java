@@ -1,5 +1,0 @@
-/** What every operation of the HTTP API needs: requests, replies, problems, who asks and what he may do. */
-@NullMarked
-package io.latchkey.server.http.request;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,91 @@
+package io.latchkey.server.http.support;
+
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+
+/**
+ * Reads the fields of JSON that clients send. A wrong field is refused, and the message says what is right.
+ */
+public final class BodyFields {
+    /**
+     * In answers, how often something was changed. A change that sends it back is refused if somebody else was faster.
+     */
+    public static final String VERSION = "version";
+
+    private static final int BYTES_MAX = 4_096;
+
+    private BodyFields() {}
+
+    /** The body of a request that needs few bytes, with these fields at most. */
+    public static JsonObject of(ApiRequest request, Set<String> known) {
+        if (request.bytes().length > BYTES_MAX) {
+            throw Problem.tooLarge("request body exceeds the limit of " + BYTES_MAX + " bytes");
+        }
+        return request.json(known);
+    }
+
+    /** Refuses unknown fields: otherwise a misspelt one would have no effect, and nobody would notice. */
+    public static void checkFields(JsonObject body, Set<String> known) {
+        for (String field : body.fieldNames()) {
+            if (!known.contains(field)) {
+                throw Problem.badRequest("unknown field \"" + field + "\": supported fields are "
+                        + String.join(", ", new TreeSet<>(known)));
+            }
+        }
+    }
+
+    /** The {@link #VERSION} that the sender has seen; -1 if he does not say it. */
+    public static int seen(JsonObject body) {
+        return body.containsKey(VERSION) ? number(body, VERSION, 0, Integer.MAX_VALUE, 0) : -1;
+    }
+
+    /** What a text means; its parser says what is wrong by IllegalArgumentException. */
+    public static <T> T parsed(Supplier<T> parsing) {
+        try {
+            return parsing.get();
+        } catch (IllegalArgumentException e) {
+            throw Problem.badRequest(String.valueOf(e.getMessage()));
+        }
+    }
+
+    public static String text(JsonObject body, String field) {
+        String text = text(body, field, "");
+        if (text.isEmpty()) {
+            throw Problem.badRequest("\"" + field + "\" is required and must not be empty");
+        }
+        return text;
+    }
+
+    public static String text(JsonObject body, String field, String otherwise) {
+        if (body.getValue(field, otherwise) instanceof String text) {
+            return text;
+        }
+        throw Problem.badRequest("\"" + field + "\" must be a string");
+    }
+
+    public static List<String> texts(JsonObject body, String field) {
+        if (body.getValue(field) instanceof JsonArray array && array.stream().allMatch(String.class::isInstance)) {
+            return array.stream().map(String.class::cast).toList();
+        }
+        throw Problem.badRequest("\"" + field + "\" must be an array of strings");
+    }
+
+    /** Whether a field is true; false if it is missing. */
+    public static boolean isTrue(JsonObject body, String field) {
+        if (body.getValue(field, false) instanceof Boolean wish) {
+            return wish;
+        }
+        throw Problem.badRequest("\"" + field + "\" must be true or false");
+    }
+
+    public static int number(JsonObject body, String field, int min, int max, int otherwise) {
+        if (body.getValue(field, otherwise) instanceof Integer number && number >= min && number <= max) {
+            return number;
+        }
+        throw Problem.badRequest("\"" + field + "\" must be a number from " + min + " to " + max);
+    }
+}

@@ -1,0 +1,131 @@
+package io.latchkey.server.http.support;
+
+import io.latchkey.server.common.MemoryBudget;
+import io.latchkey.server.common.QuietLog;
+import io.netty.channel.Channel;
+import io.netty.channel.WriteBufferWaterMark;
+import java.util.LinkedHashSet;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+
+/**
+ * Limits the connections to one HTTP port and charges their memory. Connections above the limit enter a small reserve,
+ * where only {@linkplain Endpoint#essential essential} requests are served. When the reserve is full, its oldest
+ * connection is closed, so idle connections cannot keep probes and lease renewals out. Thread-safe.
+ */
+public final class ConnectionGate implements Predicate<Channel> {
+    /** The number of connections, and of requests, that are accepted above the limit. */
+    public static final int RESERVE = 256;
+
+    /** The size of the reserve while the process is short of file descriptors. */
+    private static final int SMALL_RESERVE = 16;
+
+    private static final WriteBufferWaterMark WATER_MARK = new WriteBufferWaterMark(8 << 10, 16 << 10);
+
+    private final ReentrantLock lock = new ReentrantLock();
+    private final QuietLog refusals = new QuietLog(ConnectionGate.class);
+    private final AtomicInteger open = new AtomicInteger();
+    private final Set<ConnectionSlot> reserve = new LinkedHashSet<>();
+    private final String port;
+    private final int max;
+    private final int bytes;
+    private final boolean grpc;
+    private final HttpDependencies server;
+    private final BooleanSupplier hasDescriptors;
+
+    /**
+     * @param port the name of the port in log messages
+     * @param grpc whether the port serves gRPC, which has no essential requests and therefore no reserve
+     * @param hasDescriptors whether the process can spare a file descriptor for a regular connection
+     */
+    public ConnectionGate(
+            String port, boolean grpc, HttpConfig config, HttpDependencies server, BooleanSupplier hasDescriptors) {
+        this.port = port;
+        this.grpc = grpc;
+        this.max = config.limits().connectionsMax();
+        this.bytes = MemoryBudget.HTTP_CONNECTION_BYTES + (config.tls() == null ? 0 : MemoryBudget.TLS_BYTES);
+        this.server = server;
+        this.hasDescriptors = hasDescriptors;
+    }
+
+    /** The number of regular connections. */
+    public int open() {
+        return open.get();
+    }
+
+    @Override
+    public boolean test(Channel accepted) {
+        ConnectionSlot slot = new ConnectionSlot(this, accepted, server.ledger(), grpc);
+        if (!tryAdmit(slot)) {
+            warn(accepted);
+            if (grpc) {
+                return false;
+            }
+            enterReserve(slot);
+        }
+        accepted.config().setWriteBufferWaterMark(WATER_MARK);
+        accepted.pipeline().addFirst(slot);
+        accepted.closeFuture().addListener(closed -> leave(slot));
+        return true;
+    }
+
+    /** Makes the connection a regular one if the limits allow it. */
+    boolean tryAdmit(ConnectionSlot slot) {
+        lock.lock();
+        try {
+            if (open.get() >= max
+                    || !hasDescriptors.getAsBoolean()
+                    || !server.ledger().httpClients.tryCharge(bytes)) {
+                return false;
+            }
+            open.incrementAndGet();
+            reserve.remove(slot);
+            slot.regular = true;
+            return true;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void warn(Channel accepted) {
+        String refusal = "Too many connections to " + port + " - " + open.get() + " are open, and the limit is " + max
+                + " (http.connectionsMax, less if memory or file descriptors run short); rejecting one from "
+                + accepted.remoteAddress();
+        refusals.warn("connections", refusal);
+        server.attention().happens("connections to " + port, refusal);
+    }
+
+    private void enterReserve(ConnectionSlot slot) {
+        lock.lock();
+        try {
+            if (reserve.size() >= (hasDescriptors.getAsBoolean() ? RESERVE : SMALL_RESERVE)) {
+                ConnectionSlot oldest = reserve.stream()
+                        .filter(each -> !each.serving)
+                        .findFirst()
+                        .orElse(reserve.iterator().next());
+                reserve.remove(oldest);
+                oldest.close();
+            }
+            reserve.add(slot);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void leave(ConnectionSlot slot) {
+        lock.lock();
+        try {
+            slot.release();
+            reserve.remove(slot);
+            if (slot.regular) {
+                open.decrementAndGet();
+                server.ledger().httpClients.release(bytes);
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+}

@@ -1,0 +1,116 @@
+package io.latchkey.server.http.support;
+
+import io.latchkey.server.common.BufferCharge;
+import io.latchkey.server.common.MemoryAccount;
+import io.latchkey.server.common.MemoryLedger;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.vertx.core.http.HttpConnection;
+import io.vertx.core.http.impl.HttpServerConnection;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The place of one connection in its {@link ConnectionGate}. It also charges the input that the protocol decoder buffers
+ * before the server sees a request: incomplete HTTP headers and incomplete gRPC messages. Confined to the connection's
+ * event loop, except for the volatile fields.
+ */
+public final class ConnectionSlot extends ChannelInboundHandlerAdapter {
+    /** The input that the fixed cost of a connection covers. */
+    private static final int FREE_BYTES = 8 << 10;
+
+    /** More than the decoder accepts for a request line with its headers. */
+    private static final int HEAD_BYTES_MAX = 64 << 10;
+
+    /** More than the HTTP/2 frames and headers around one gRPC message. */
+    private static final int FRAMING_BYTES = 2 << 10;
+
+    private final ConnectionGate gate;
+    private final Channel channel;
+    private final boolean grpc;
+    private final MemoryAccount account;
+    private final BufferCharge charge;
+
+    /** False while the connection is in the reserve. */
+    volatile boolean regular;
+
+    /** Whether a connection in the reserve has sent an essential request. */
+    volatile boolean serving;
+
+    private long undecodedBytes;
+
+    ConnectionSlot(ConnectionGate gate, Channel channel, MemoryLedger ledger, boolean grpc) {
+        this.gate = gate;
+        this.channel = channel;
+        this.grpc = grpc;
+        this.account = grpc ? ledger.httpBodies : ledger.httpClients;
+        this.charge = new BufferCharge(account);
+    }
+
+    /** Returns null if the transport does not expose accepted connections, so that no gate has seen this one. */
+    public static @Nullable ConnectionSlot of(HttpConnection connection) {
+        return connection instanceof HttpServerConnection server
+                ? server.channelHandlerContext().pipeline().get(ConnectionSlot.class)
+                : null;
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object message) {
+        undecodedBytes += message instanceof ByteBuf bytes ? bytes.readableBytes() : 0;
+        context.fireChannelRead(message);
+        // the HTTP decoder keeps its buffers at their largest size, as bytes and as text
+        long wanted = undecodedBytes <= FREE_BYTES
+                ? 0
+                : 2 * (grpc ? undecodedBytes : Math.min(undecodedBytes, HEAD_BYTES_MAX));
+        long more = wanted - charge.bytes();
+        if (!channel.isOpen() || (more <= 0 && !grpc)) {
+            return;
+        }
+        if (more <= 0 || account.hasRoom(more) || (grpc && account.used() <= charge.bytes())) {
+            charge.resize(wanted);
+        } else {
+            account.rejected();
+            close();
+        }
+    }
+
+    /** Reports that the decoder has delivered the head of an HTTP request. */
+    void headDecoded() {
+        undecodedBytes = 0;
+    }
+
+    /** Announces a request body, which is charged separately. */
+    void expectBody(long bytes) {
+        undecodedBytes -= bytes;
+    }
+
+    /** Reports that the decoder has delivered a gRPC message of this length. */
+    public void messageDecoded(int bytes) {
+        undecodedBytes = Math.max(0, undecodedBytes - bytes - bytes / 100 - FRAMING_BYTES);
+        charge.resize(Math.min(charge.bytes(), 2 * undecodedBytes));
+    }
+
+    /** Whether this is a regular connection. One in the reserve becomes regular if capacity has become available. */
+    boolean isAdmitted() {
+        return regular || gate.tryAdmit(this);
+    }
+
+    /** Whether the client has left earlier output unread. */
+    boolean isCongested() {
+        return channel.isActive() && !channel.isWritable();
+    }
+
+    /** Closes the connection without waiting for unsent output. Thread-safe. */
+    public void close() {
+        ChannelHandlerContext first = channel.pipeline().context(this);
+        if (first != null) {
+            first.close().addListener(ChannelFutureListener.FIRE_EXCEPTION_ON_FAILURE);
+        }
+    }
+
+    void release() {
+        charge.resize(0);
+    }
+}

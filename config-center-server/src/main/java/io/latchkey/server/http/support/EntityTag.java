@@ -1,0 +1,55 @@
+package io.latchkey.server.http.support;
+
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** A key's version as an ETag: {@code "5"}. */
+public final class EntityTag {
+    /** Also accepts weak tags, since proxies that compress answers turn all tags into weak ones. */
+    private static final Pattern TAG = Pattern.compile("\\G[\\s,]*+(?:W/)?\"([!#-~\\x80-\\xFF]*+)\"\\s*+(?=,|$)");
+
+    private EntityTag() {}
+
+    public static String of(int version) {
+        return "\"" + version + "\"";
+    }
+
+    /** Whether {@code If-None-Match}, a list of tags or {@code *}, has the tag of what is there. */
+    public static boolean known(@Nullable String ifNoneMatch, String tag) {
+        if (ifNoneMatch == null) {
+            return false;
+        }
+        for (String known : ifNoneMatch.split(",", -1)) {
+            if (known.strip().equals("*")
+                    || known.strip().replaceFirst("^W/", "").equals(tag)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /**
+     * The versions that {@code If-Match} lists. Tags that no key ever has are left out: they match nothing.
+     *
+     * @throws Problem if this is no list of tags
+     */
+    public static Set<Integer> versions(String ifMatch) {
+        Set<Integer> versions = new TreeSet<>();
+        Matcher tags = TAG.matcher(ifMatch);
+        int end = 0;
+        while (tags.find()) {
+            end = tags.end();
+            if (tags.group(1).matches("\\d{1,9}")) {
+                versions.add(Integer.valueOf(tags.group(1)));
+            }
+        }
+        if (end == 0 || !ifMatch.substring(end).replace(',', ' ').isBlank()) {
+            throw Problem.badRequest(
+                    "If-Match must contain quoted versions, such as \"5\" or \"5\", \"6\", but is " + ifMatch);
+        }
+        return versions;
+    }
+}

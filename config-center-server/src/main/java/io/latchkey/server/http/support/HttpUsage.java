@@ -1,0 +1,30 @@
+package io.latchkey.server.http.support;
+
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntSupplier;
+
+/** What the event loops of one HTTP server have in use together. Thread-safe. */
+public final class HttpUsage {
+    /** Requests in progress. */
+    final AtomicInteger requests = new AtomicInteger();
+
+    /** Event streams and long polls. */
+    final AtomicInteger waiting = new AtomicInteger();
+
+    /** Essential requests that were admitted above the limits. */
+    final AtomicInteger reserved = new AtomicInteger();
+
+    private volatile IntSupplier connections = () -> 0;
+
+    public void countConnections(IntSupplier source) {
+        connections = source;
+    }
+
+    public int connections() {
+        return connections.getAsInt();
+    }
+
+    public int waiting() {
+        return waiting.get();
+    }
+}

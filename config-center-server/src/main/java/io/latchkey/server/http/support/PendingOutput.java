@@ -1,0 +1,96 @@
+package io.latchkey.server.http.support;
+
+import io.latchkey.server.common.MemoryLedger;
+import io.latchkey.server.common.QuietLog;
+import io.vertx.core.buffer.Buffer;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The unsent response bodies and events of one event loop. Equal payloads are stored and charged once, however many
+ * clients receive them and whichever endpoint encoded them. Loop only.
+ */
+public final class PendingOutput {
+    public static final int SWEEP_MS = 500;
+
+    private final QuietLog log = new QuietLog(PendingOutput.class);
+
+    final MemoryLedger ledger;
+    private final Map<Integer, List<Payload>> byLength = new HashMap<>();
+    private final Set<ResponseQueue> busy = new HashSet<>();
+
+    /** A large buffer with its reference count. */
+    static final class Payload {
+        final Buffer bytes;
+        private int references = 1;
+
+        private Payload(Buffer bytes) {
+            this.bytes = bytes;
+        }
+    }
+
+    public PendingOutput(MemoryLedger ledger) {
+        this.ledger = ledger;
+    }
+
+    /**
+     * Returns the shared copy of these bytes, or null if they are new and do not fit.
+     *
+     * @param urgent whether the payload may exceed the limit, up to twice its size
+     */
+    @SuppressWarnings("ReferenceEquality") // saves the comparison of the contents
+    @Nullable
+    Payload retain(Buffer bytes, boolean urgent) {
+        for (Payload known : byLength.getOrDefault(bytes.length(), List.of())) {
+            if (known.bytes == bytes || known.bytes.equals(bytes)) {
+                known.references++;
+                return known;
+            }
+        }
+        if (urgent && !ledger.responses.isOverdrawn()) {
+            ledger.responses.charge(bytes.length());
+        } else if (!ledger.responses.tryChargeItem(bytes.length())) {
+            return null;
+        }
+        Payload payload = new Payload(bytes);
+        byLength.computeIfAbsent(bytes.length(), length -> new ArrayList<>(1)).add(payload);
+        return payload;
+    }
+
+    void release(Payload payload) {
+        if (--payload.references == 0) {
+            byLength.computeIfPresent(
+                    payload.bytes.length(), (length, all) -> all.remove(payload) && all.isEmpty() ? null : all);
+            ledger.responses.release(payload.bytes.length());
+        }
+    }
+
+    void setBusy(ResponseQueue queue, boolean isBusy) {
+        if (isBusy) {
+            busy.add(queue);
+        } else {
+            busy.remove(queue);
+        }
+    }
+
+    /** Aborts stalled responses while other clients need their memory. Must be called every {@link #SWEEP_MS}. */
+    public void sweep() {
+        if (!ledger.responses.isUnderPressure() && !ledger.sendBuffers.isUnderPressure()) {
+            return;
+        }
+        for (ResponseQueue queue : List.copyOf(busy)) {
+            if (queue.stalledFor(SWEEP_MS) >= MemoryLedger.STALL_MS) {
+                log.warn(
+                        "stalled",
+                        "aborting an HTTP response: the client does not read it, and the memory for unsent output is nearly exhausted");
+                ledger.responses.rejected();
+                queue.abort();
+            }
+        }
+    }
+}

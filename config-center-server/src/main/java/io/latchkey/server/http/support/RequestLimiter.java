@@ -1,0 +1,276 @@
+package io.latchkey.server.http.support;
+
+import io.latchkey.server.common.MemoryBudget;
+import io.latchkey.server.common.MemoryLedger;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpServerResponse;
+import io.vertx.core.http.HttpVersion;
+import io.vertx.ext.web.RoutingContext;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Admits the HTTP requests of one event loop and charges their memory until they are answered. With HTTP/2, one
+ * connection can have many requests in progress.
+ */
+public final class RequestLimiter {
+    /** The fixed cost of a request covers a body up to this length, such as that of a lock request. */
+    private static final int SMALL_BODY_BYTES = 512;
+
+    /** The URI is stored as text, as decoded parameters and as what an endpoint derives from them. */
+    private static final int URI_COPIES = 6;
+
+    private static final int FIELD_BYTES = 96;
+    private static final int CONGESTION_WAIT_MS_MAX = 1_000;
+
+    private final HttpLimits limits;
+    private final HttpUsage usage;
+    private final MemoryLedger ledger;
+    private final PendingOutput output;
+    private final List<Endpoint> essential;
+
+    public RequestLimiter(HttpLoop loop, PendingOutput output, List<Endpoint> endpoints) {
+        this.limits = loop.config().limits();
+        this.usage = loop.dependencies().usage();
+        this.ledger = loop.dependencies().ledger();
+        this.output = output;
+        this.essential = endpoints.stream().filter(Endpoint::essential).toList();
+    }
+
+    /** Passes a request to the next handler, or rejects it with status 503. */
+    public void enter(RoutingContext context) {
+        HttpServerRequest request = context.request();
+        ConnectionSlot slot = ConnectionSlot.of(request.connection());
+        Visit visit = new Visit(slot);
+        context.put(Visit.NAME, visit);
+        context.response().endHandler(ended -> visit.end()).closeHandler(closed -> visit.close());
+        if (slot != null) {
+            slot.headDecoded();
+        }
+        if (slot != null && slot.isCongested() && request.version() != HttpVersion.HTTP_2) {
+            request.pause();
+            awaitUncongested(context, visit, slot, 1);
+        } else {
+            admit(context, visit);
+        }
+    }
+
+    /** A client that pipelines requests without reading the responses would otherwise queue output without a bound. */
+    private void awaitUncongested(RoutingContext context, Visit visit, ConnectionSlot slot, long waitMs) {
+        context.vertx().setTimer(waitMs, timer -> {
+            if (slot.isCongested()) {
+                awaitUncongested(context, visit, slot, Math.min(2 * waitMs, CONGESTION_WAIT_MS_MAX));
+            } else if (!visit.over) {
+                context.request().resume();
+                admit(context, visit);
+            }
+        });
+    }
+
+    private void admit(RoutingContext context, Visit visit) {
+        HttpServerRequest request = context.request();
+        ConnectionSlot slot = visit.slot;
+        boolean inReserve = slot != null && !slot.isAdmitted();
+        long bytes = headBytes(request);
+        String refusal;
+        if (inReserve) {
+            refusal = "the server has reached its limit of HTTP connections (http.connectionsMax)";
+        } else if (usage.requests.get() >= limits.connectionsMax()) {
+            refusal =
+                    "the limit of " + limits.connectionsMax() + " concurrent requests is reached (http.connectionsMax)";
+        } else if (!ledger.httpClients.tryChargeReserved(bytes)) {
+            refusal = "the memory for HTTP requests is exhausted";
+        } else {
+            visit.headBytes = bytes;
+            visit.count(usage.requests);
+            context.next();
+            return;
+        }
+        if (inReserve && request.version() != HttpVersion.HTTP_2) {
+            context.response().putHeader(HttpHeaders.CONNECTION, HttpHeaders.CLOSE);
+        }
+        if (usage.reserved.get() < ConnectionGate.RESERVE && isEssential(request)) {
+            visit.count(usage.reserved);
+            if (slot != null) {
+                slot.serving = true;
+            }
+            context.next();
+        } else {
+            Responses.fail(context, Problem.overloaded(refusal + "; nothing was changed, so retry later"));
+        }
+    }
+
+    private boolean isEssential(HttpServerRequest request) {
+        String path = String.valueOf(request.path());
+        HttpMethod method = request.method().equals(HttpMethod.HEAD) ? HttpMethod.GET : request.method();
+        return essential.stream().anyMatch(endpoint -> endpoint.method().equals(method) && endpoint.matches(path));
+    }
+
+    private static long headBytes(HttpServerRequest request) {
+        String uri = request.uri();
+        long bytes = MemoryBudget.HTTP_REQUEST_BYTES + (long) URI_COPIES * uri.length();
+        for (int i = 0; i < uri.length(); i++) {
+            char c = uri.charAt(i);
+            bytes += c == '&' || c == ';' || c == '/' ? FIELD_BYTES : 0;
+        }
+        for (Map.Entry<String, String> header : request.headers()) {
+            bytes += FIELD_BYTES
+                    + header.getKey().length()
+                    + 2L * header.getValue().length();
+        }
+        return bytes;
+    }
+
+    /**
+     * Charges the body of a request before it is read.
+     *
+     * @param bytesMax the longest body that the endpoint accepts, which is assumed if the length is not declared
+     * @throws Problem if the memory is not available
+     */
+    public static void expectBody(RoutingContext context, int bytesMax) {
+        visit(context).expectBody(declaredBytes(context.request(), bytesMax));
+    }
+
+    /** Reduces the charge to the actual length of the body, since the request may now wait for a long time. */
+    public static void bodyRead(RoutingContext context) {
+        visit(context).shrinkBody(Math.max(0, context.body().length()));
+    }
+
+    private static long declaredBytes(HttpServerRequest request, int bytesMax) {
+        String length = request.getHeader(HttpHeaders.CONTENT_LENGTH);
+        if (length == null) {
+            boolean hasBody = request.version() == HttpVersion.HTTP_2
+                    ? !request.isEnded()
+                    : request.headers().contains(HttpHeaders.TRANSFER_ENCODING);
+            return hasBody ? bytesMax : 0;
+        }
+        try {
+            long bytes = Long.parseLong(length);
+            return bytes > bytesMax ? 0 : Math.max(0, bytes); // a longer body is rejected without being read
+        } catch (NumberFormatException e) {
+            return bytesMax;
+        }
+    }
+
+    /**
+     * Counts a request as an event stream or long poll until it is answered.
+     *
+     * @throws Problem if too many requests are waiting
+     */
+    public static void beginWaiting(RoutingContext context) {
+        visit(context).beginWaiting();
+    }
+
+    /** Creates the queue through which a large or streamed response body is sent. */
+    public static ResponseQueue responseQueue(RoutingContext context) {
+        return visit(context).responseQueue(context.response());
+    }
+
+    /**
+     * Runs an action when the client can no longer receive the response. With HTTP/2 it also runs after each response;
+     * with HTTP/1.1 only if the connection is lost before the response.
+     */
+    public static void onClose(RoutingContext context, Runnable action) {
+        visit(context).onClose.add(action);
+    }
+
+    /** Runs an action once, when the response is complete or the client has disconnected. */
+    public static void onOver(RoutingContext context, Runnable action) {
+        Visit visit = visit(context);
+        if (visit.over) {
+            action.run();
+        } else {
+            visit.onOver.add(action);
+        }
+    }
+
+    private static Visit visit(RoutingContext context) {
+        return context.get(Visit.NAME);
+    }
+
+    /** One request, until it is answered or its client has disconnected. */
+    private final class Visit {
+        private static final String NAME = "visit";
+
+        private final List<Runnable> onClose = new ArrayList<>(1);
+        private final List<Runnable> onOver = new ArrayList<>(2);
+        private final @Nullable ConnectionSlot slot;
+        private long headBytes;
+        private long bodyBytes;
+        private boolean waiting;
+        private boolean over;
+
+        Visit(@Nullable ConnectionSlot slot) {
+            this.slot = slot;
+        }
+
+        void count(AtomicInteger counter) {
+            counter.incrementAndGet();
+            onOver.add(counter::decrementAndGet);
+        }
+
+        void expectBody(long length) {
+            if (slot != null) {
+                slot.expectBody(length);
+            }
+            long bytes = charged(length);
+            if (over || bytes == 0) {
+                return;
+            }
+            if (!ledger.httpBodies.tryChargeItem(bytes)) {
+                throw Problem.overloaded(
+                        "the memory for request bodies is exhausted; nothing was changed, so retry later");
+            }
+            bodyBytes = bytes;
+        }
+
+        void shrinkBody(long length) {
+            long less = bodyBytes - charged(length);
+            if (less > 0) {
+                ledger.httpBodies.release(less);
+                bodyBytes -= less;
+            }
+        }
+
+        private long charged(long length) {
+            return length <= SMALL_BODY_BYTES ? 0 : HttpLimits.COPIES * length;
+        }
+
+        void beginWaiting() {
+            if (waiting || over) {
+                return;
+            }
+            if (usage.waiting.get() >= limits.streamsMax()) {
+                throw Problem.overloaded("the limit of " + limits.streamsMax()
+                        + " event streams and long polls is reached (http.waitingMax); close some, or retry later");
+            }
+            waiting = true;
+            count(usage.waiting);
+        }
+
+        ResponseQueue responseQueue(HttpServerResponse response) {
+            ResponseQueue queue = new ResponseQueue(output, response, slot);
+            onClose.add(queue::discard);
+            return queue;
+        }
+
+        void end() {
+            if (!over) {
+                over = true;
+                ledger.httpClients.release(headBytes);
+                shrinkBody(0);
+                onOver.forEach(Runnable::run);
+            }
+        }
+
+        void close() {
+            end();
+            onClose.forEach(Runnable::run);
+        }
+    }
+}

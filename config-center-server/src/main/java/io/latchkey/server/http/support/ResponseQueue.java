@@ -1,0 +1,198 @@
+package io.latchkey.server.http.support;
+
+import io.latchkey.server.common.BufferCharge;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpServerResponse;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends a large response body or an event stream in slices. The network layer copies each write off the heap, so writing
+ * a payload whole would cost one copy per recipient. Loop only.
+ */
+public final class ResponseQueue {
+    /** The maximum number of bytes that are written but not yet accepted by the socket. */
+    private static final int WINDOW_BYTES = 128 << 10;
+
+    /** A stream is full above this many unsent bytes, until half of them are sent. */
+    private static final int UNSENT_BYTES_MAX = 1 << 20;
+
+    /** The memory of a write in addition to its bytes. */
+    private static final int WRITE_BYTES = 256;
+
+    private record Entry(Buffer bytes, PendingOutput.@Nullable Payload shared) {}
+
+    private final PendingOutput output;
+    private final HttpServerResponse response;
+    private final @Nullable ConnectionSlot slot;
+    private final BufferCharge windowCharge;
+    private final BufferCharge ownCharge;
+
+    /** Entries that are not completely written. */
+    private final Deque<Entry> unwritten = new ArrayDeque<>(1);
+
+    /** Entries that are completely written and not completely sent. */
+    private final Deque<Entry> written = new ArrayDeque<>(1);
+
+    private int offset;
+    private long inFlightBytes;
+    private long unsentBytes;
+    private long ownBytes;
+    private int stalledMs;
+    private boolean pumping;
+    private boolean full;
+    private boolean ending;
+    private boolean discarded;
+    private Runnable onRoom = () -> {};
+
+    ResponseQueue(PendingOutput output, HttpServerResponse response, @Nullable ConnectionSlot slot) {
+        this.output = output;
+        this.response = response;
+        this.slot = slot;
+        this.windowCharge = new BufferCharge(output.ledger.sendBuffers);
+        this.ownCharge = new BufferCharge(output.ledger.responses);
+    }
+
+    /** Sets the action that runs when the queue has drained after {@link #isFull} returned true. */
+    public void onRoom(Runnable action) {
+        onRoom = action;
+    }
+
+    /** Whether the producer of a stream must pause. */
+    public boolean isFull() {
+        full |= unsentBytes > UNSENT_BYTES_MAX || (ownCharge.bytes() > 0 && output.ledger.responses.isFull());
+        return full || discarded;
+    }
+
+    /** Queues the frames of a stream. If they do not fit, the stream is aborted; its client reconnects and resumes. */
+    public void write(Buffer frames) {
+        if (!discarded && !ending) {
+            if (offer(frames, false)) {
+                pump();
+            } else {
+                abort();
+            }
+        }
+    }
+
+    /** Queues bytes without sending them yet. Returns false if the memory is not available. */
+    boolean offer(Buffer bytes, boolean urgent) {
+        boolean large = bytes.length() > BufferCharge.SMALL_BYTES;
+        PendingOutput.Payload shared = large ? output.retain(bytes, urgent) : null;
+        if (large && shared == null) {
+            return false;
+        }
+        Entry entry = new Entry(shared == null ? bytes : shared.bytes, shared);
+        unwritten.add(entry);
+        count(entry, 1);
+        return true;
+    }
+
+    /** Ends the response after the queued bytes. */
+    public void end() {
+        ending = true;
+        pump();
+    }
+
+    private void count(Entry entry, int sign) {
+        boolean wasIdle = unsentBytes == 0;
+        unsentBytes += (long) sign * entry.bytes().length();
+        ownBytes += (long) sign
+                * (WRITE_BYTES + (entry.shared() == null ? entry.bytes().length() : 0));
+        ownCharge.resize(ownBytes);
+        if (sign < 0 && entry.shared() != null) {
+            output.release(entry.shared());
+        }
+        if (wasIdle != (unsentBytes == 0)) {
+            output.setBusy(this, wasIdle);
+        }
+    }
+
+    private void pump() {
+        if (pumping) {
+            return; // a write has completed synchronously
+        }
+        pumping = true;
+        try {
+            while (!discarded && !unwritten.isEmpty() && !response.closed() && writeSlice()) {
+                // continues until the window is full
+            }
+            if (response.closed()) {
+                discard();
+            } else if (ending && !discarded && unwritten.isEmpty() && !response.ended()) {
+                response.end();
+            }
+        } finally {
+            pumping = false;
+        }
+    }
+
+    /** While the send buffers are full, the window shrinks to what the fixed cost of a connection covers. */
+    private boolean writeSlice() {
+        int window = output.ledger.sendBuffers.isFull() ? BufferCharge.SMALL_BYTES : WINDOW_BYTES;
+        if (inFlightBytes > window / 2) {
+            return false;
+        }
+        Entry entry = unwritten.element();
+        int from = offset;
+        int to = (int) Math.min(entry.bytes().length(), from + window - inFlightBytes - WRITE_BYTES);
+        boolean last = to == entry.bytes().length();
+        offset = last ? 0 : to;
+        if (last) {
+            written.add(unwritten.remove());
+        }
+        int bytes = to - from + WRITE_BYTES;
+        inFlightBytes += bytes;
+        windowCharge.resize(inFlightBytes);
+        response.write(entry.bytes().slice(from, to)).onComplete(done -> sent(bytes, last, done.succeeded()));
+        return true;
+    }
+
+    private void sent(int bytes, boolean last, boolean succeeded) {
+        if (!succeeded) {
+            discard();
+        }
+        if (discarded) {
+            return;
+        }
+        stalledMs = 0;
+        inFlightBytes -= bytes;
+        windowCharge.resize(inFlightBytes);
+        if (last) {
+            count(written.remove(), -1);
+        }
+        pump();
+        if (full && !discarded && unsentBytes <= UNSENT_BYTES_MAX / 2 && ownCharge.bytes() == 0) {
+            full = false;
+            onRoom.run();
+        }
+    }
+
+    /** Adds an interval without progress, and returns for how many milliseconds there has been none. */
+    int stalledFor(int intervalMs) {
+        stalledMs += intervalMs;
+        return stalledMs;
+    }
+
+    /** Closes the connection, because a reset of an HTTP/2 stream would itself wait behind the unread output. */
+    void abort() {
+        discard();
+        if (slot == null) {
+            Responses.breakOff(response);
+        } else {
+            slot.close();
+        }
+    }
+
+    void discard() {
+        if (!discarded) {
+            discarded = true;
+            unwritten.forEach(entry -> count(entry, -1));
+            written.forEach(entry -> count(entry, -1));
+            unwritten.clear();
+            written.clear();
+            windowCharge.resize(0);
+        }
+    }
+}

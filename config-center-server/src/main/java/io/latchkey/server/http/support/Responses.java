@@ -1,0 +1,65 @@
+package io.latchkey.server.http.support;
+
+import io.latchkey.server.common.BufferCharge;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpServerResponse;
+import io.vertx.ext.web.RoutingContext;
+
+/** Sends response bodies and problems. */
+public final class Responses {
+    private static final String RETRY_AFTER_SECONDS = "1";
+    /** An error code of HTTP/2. */
+    private static final long INTERNAL_ERROR = 2;
+
+    private Responses() {}
+
+    /** Sends the body; for HEAD, only its length. Responds with status 503 if a large body does not fit in memory. */
+    public static void end(RoutingContext context, Buffer body) {
+        end(context, body, !context.request().method().equals(HttpMethod.GET));
+    }
+
+    /** @param urgent whether the response must not be replaced by status 503, for example because it reports a write */
+    static void end(RoutingContext context, Buffer body, boolean urgent) {
+        HttpServerResponse response = context.response();
+        if (context.request().method().equals(HttpMethod.HEAD)) {
+            response.putHeader("Content-Length", Integer.toString(body.length()))
+                    .end();
+            return;
+        } else if (body.length() <= BufferCharge.SMALL_BYTES) {
+            response.end(body);
+            return;
+        }
+        ResponseQueue queue = RequestLimiter.responseQueue(context);
+        if (queue.offer(body, urgent)) {
+            response.putHeader("Content-Length", Integer.toString(body.length()));
+            queue.end();
+        } else if (urgent) {
+            queue.abort();
+        } else {
+            response.headers().remove("ETag").remove("Content-Encoding").set("Cache-Control", "no-store");
+            fail(context, Problem.overloaded("the memory for unsent responses is exhausted; retry later"));
+        }
+    }
+
+    /** Breaks off an answer when it is too late for an error status: a broken answer must not look complete. */
+    public static void breakOff(HttpServerResponse response) {
+        response.reset(INTERNAL_ERROR);
+    }
+
+    public static void fail(RoutingContext context, Problem problem) {
+        HttpServerResponse response = context.response();
+        if (response.ended() || response.closed()) {
+            return;
+        }
+        if (response.headWritten()) {
+            breakOff(response);
+            return;
+        }
+        if (problem.temporary()) {
+            response.putHeader("Retry-After", RETRY_AFTER_SECONDS);
+        }
+        response.setStatusCode(problem.status()).putHeader("Content-Type", Problem.CONTENT_TYPE);
+        end(context, problem.toJson().toBuffer(), true);
+    }
+}

@@ -1,0 +1,91 @@
+package io.latchkey.server.http.support;
+
+import io.netty.handler.ipfilter.IpFilterRuleType;
+import io.netty.handler.ipfilter.IpSubnetFilterRule;
+import io.netty.util.NetUtil;
+import io.vertx.core.http.HttpServerRequest;
+import java.net.InetSocketAddress;
+import java.util.Collection;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Proxies that tell truly how and from where they were called. Everybody can send such headers, so they count from
+ * these alone.
+ */
+public record TrustedProxies(List<IpSubnetFilterRule> networks) {
+    public static final TrustedProxies NONE = new TrustedProxies(List.of());
+
+    private static final String SENDER = "X-Forwarded-For";
+    private static final String SCHEME = "X-Forwarded-Proto";
+    private static final Pattern HOST_AND_PORT = Pattern.compile("(?:\\[([^]]+)]|([\\d.]+))(?::\\d{1,5})?");
+    private static final int BITS_V4 = 32;
+    private static final int BITS_V6 = 128;
+
+    /**
+     * @param networks addresses like {@code 10.0.0.5}, and networks like {@code 10.0.0.0/8}
+     * @throws IllegalArgumentException if one of them is neither
+     */
+    public static TrustedProxies of(Collection<String> networks) {
+        return new TrustedProxies(networks.stream().map(TrustedProxies::network).toList());
+    }
+
+    private static IpSubnetFilterRule network(String text) {
+        String[] parts = text.split("/", 2);
+        if (!isAddress(parts[0])) {
+            throw new IllegalArgumentException("'" + text + "' is not a valid IP address or CIDR block");
+        }
+        int bits = parts.length == 2
+                ? Integer.parseInt(parts[1])
+                : NetUtil.isValidIpV4Address(parts[0]) ? BITS_V4 : BITS_V6;
+        return new IpSubnetFilterRule(parts[0], bits, IpFilterRuleType.ACCEPT);
+    }
+
+    private static boolean isAddress(String text) {
+        return NetUtil.isValidIpV4Address(text) || NetUtil.isValidIpV6Address(text);
+    }
+
+    public String sender(HttpServerRequest request) {
+        return sender(
+                request.remoteAddress().hostAddress(),
+                networks.isEmpty() ? List.of() : request.headers().getAll(SENDER));
+    }
+
+    /**
+     * Returns the client's address: the nearest hop that is not a trusted proxy.
+     *
+     * @param address the socket's remote address
+     * @param headers the X-Forwarded-For headers; each proxy appends the address of its own peer
+     */
+    public String sender(String address, List<String> headers) {
+        String sender = address;
+        String[] hops = String.join(",", headers).split(",", -1);
+        for (int i = hops.length - 1; i >= 0 && trusts(sender); i--) {
+            String hop = withoutPort(hops[i].strip());
+            if (!isAddress(hop)) {
+                break;
+            }
+            sender = hop;
+        }
+        return sender;
+    }
+
+    /** Some proxies write {@code 203.0.113.7:51234} or {@code [2001:db8::9]:51234}. */
+    private static String withoutPort(String hop) {
+        Matcher parts = HOST_AND_PORT.matcher(hop);
+        return !parts.matches() ? hop : parts.group(1) != null ? parts.group(1) : parts.group(2);
+    }
+
+    /** Whether whoever calls uses TLS, if only as far as a trusted proxy. */
+    public boolean encrypted(HttpServerRequest request) {
+        return request.isSSL()
+                || ("https".equalsIgnoreCase(request.getHeader(SCHEME))
+                        && trusts(request.remoteAddress().hostAddress()));
+    }
+
+    private boolean trusts(String address) {
+        InetSocketAddress socket = new InetSocketAddress(NetUtil.createInetAddressFromIpAddressString(address), 0);
+        return networks.stream().anyMatch(network -> network.matches(socket));
+    }
+}

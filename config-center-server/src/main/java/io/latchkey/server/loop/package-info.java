@@ -1,8 +1,0 @@
-/**
- * What clients' views, links between servers and HTTP share, since all of them live on event loops. This package knows
- * none of them.
- */
-@NullMarked
-package io.latchkey.server.loop;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,57 @@
+package io.latchkey.server.membership;
+
+import io.latchkey.zab.core.Member;
+import io.latchkey.zab.core.QuorumConfig;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * Computes all members of the ensemble after a change. Every method throws an IllegalArgumentException with a message
+ * that says what is wrong and what to do.
+ */
+public final class MembershipChange {
+    private MembershipChange() {}
+
+    /**
+     * Adds some servers and removes some; the others stay.
+     *
+     * @param joining a server whose id is there already gets this address, role and weight
+     * @param leaving ids that are not members are ignored
+     */
+    public static QuorumConfig incremental(QuorumConfig now, Map<Integer, ServerEntry> joining, Set<Integer> leaving) {
+        Map<Integer, Member> members = new TreeMap<>();
+        now.members().forEach(member -> members.put(member.id(), member));
+        leaving.forEach(members::remove);
+        joining.forEach((id, entry) -> members.put(id, entry.member(id)));
+        return checked(members);
+    }
+
+    /** These servers are the members, and no others. */
+    public static QuorumConfig full(Map<Integer, ServerEntry> servers) {
+        Map<Integer, Member> members = new TreeMap<>();
+        servers.forEach((id, entry) -> members.put(id, entry.member(id)));
+        return checked(members);
+    }
+
+    private static QuorumConfig checked(Map<Integer, Member> members) {
+        if (members.values().stream().noneMatch(m -> m.isVoter() && m.weight() > 0)) {
+            throw new IllegalArgumentException("the cluster must have at least one voting server");
+        }
+        List<String> places = new ArrayList<>();
+        for (Member member : members.values()) {
+            ServerEntry entry = ServerEntry.of(member);
+            if (entry.peers().wildcard()) {
+                throw new IllegalArgumentException("server " + member.id() + " has the wildcard address "
+                        + entry.peers() + "; specify a reachable address for every server");
+            }
+            if (places.contains(entry.peers().toString())) {
+                throw new IllegalArgumentException("two servers must not share the address " + entry.peers());
+            }
+            places.add(entry.peers().toString());
+        }
+        return QuorumConfig.of(List.copyOf(members.values()));
+    }
+}

@@ -1,0 +1,193 @@
+package io.latchkey.server.monitoring;
+
+import io.latchkey.server.common.MemoryBudget;
+import io.latchkey.server.common.WallClock;
+import io.latchkey.server.membership.DataRoom;
+import io.latchkey.server.membership.FeatureLevels;
+import io.latchkey.server.monitoring.ServerStatus.Lag;
+import io.latchkey.server.peer.PeerStatus;
+import io.latchkey.zab.runtime.EngineStatus;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** What the other servers have last told about themselves, as far as there are links to them. Any thread may ask. */
+public final class ClusterStatus implements PeerStatus {
+    private final Supplier<EngineStatus> status;
+    private final LongSupplier wallMs;
+    private final Clocks clocks = new Clocks();
+    private final DataRoom room;
+    private final FeatureLevels features;
+    private final Map<Integer, ServerStatus> heard = new ConcurrentHashMap<>();
+
+    /** @param status of this server */
+    public ClusterStatus(Supplier<EngineStatus> status) {
+        this(
+                status,
+                new DataRoom(MemoryBudget.ofProcess()),
+                new FeatureLevels(status.get().state().serverId()));
+    }
+
+    /**
+     * @param status of this server
+     * @param room is told what the others have
+     */
+    public ClusterStatus(Supplier<EngineStatus> status, DataRoom room, FeatureLevels features) {
+        this(status, room, features, WallClock::nowMs);
+    }
+
+    /** @param wallMs time of day, in ms since 1970 */
+    ClusterStatus(Supplier<EngineStatus> status, DataRoom room, FeatureLevels features, LongSupplier wallMs) {
+        this.features = features;
+        this.status = status;
+        this.room = room;
+        this.wallMs = wallMs;
+    }
+
+    @Override
+    public boolean serves() {
+        return status.get().state().serving();
+    }
+
+    @Override
+    public byte[] own() {
+        return ServerStatus.of(
+                        status.get(),
+                        wallMs.getAsLong(),
+                        room.budget().data(),
+                        room.reported().all())
+                .encode();
+    }
+
+    @Override
+    public void heard(int peer, byte[] status) {
+        ServerStatus decoded = ServerStatus.decode(status);
+        if (decoded != null) {
+            heard.put(peer, decoded);
+            features.reported().put(peer, decoded.featureLevel());
+            room.heard(peer, decoded.dataBytesMax());
+            Map<Integer, Long> reported = new TreeMap<>(decoded.memberLimits());
+            if (!reported.isEmpty()) {
+                reported.remove(this.status.get().state().serverId());
+                room.recall(reported);
+            }
+            if (decoded.clockMs() != 0) {
+                clocks.compare(peer, decoded.clockMs() - wallMs.getAsLong());
+            }
+        }
+    }
+
+    @Override
+    public void lost(int peer) {
+        heard.remove(peer);
+
+        clocks.forget(peer);
+    }
+
+    /**
+     * The servers that are behind, by id, as the leader tells it.
+     *
+     * @param own status of this server
+     * @return null if there is no leader, or it is of a release that does not tell
+     */
+    public @Nullable Map<Integer, Lag> lags(EngineStatus own) {
+        if (own.state().leading()) {
+            return Lag.of(own);
+        }
+        ServerStatus leader = heard.get(own.state().leader());
+        return leader == null ? null : leader.behind();
+    }
+
+    /** How far this server is behind; {@link Lag#NONE} if nobody tells it. */
+    public Lag lag(EngineStatus own) {
+        Map<Integer, Lag> lags = lags(own);
+        return lags == null ? Lag.NONE : lags.getOrDefault(own.state().serverId(), Lag.NONE);
+    }
+
+    public FeatureLevels features() {
+        return features;
+    }
+
+    public DataRoom room() {
+        return room;
+    }
+
+    /** How far the clocks of the other servers are from this one's. */
+    public Clocks clocks() {
+        return clocks;
+    }
+
+    /**
+     * The statuses by server id. A server is missing if there is no link to it, or if it has not sent its status yet.
+     */
+    public Map<Integer, ServerStatus> all() {
+        return new TreeMap<>(heard);
+    }
+
+    /**
+     * Compares the clocks of servers. The leader dates all changes, and decides by its clock when tokens and times to
+     * live are over; no server can tell by itself that its clock is wrong. Any thread.
+     */
+    public static final class Clocks {
+        private static final Logger log = LoggerFactory.getLogger(Clocks.class);
+        /** More than the way of a status and a busy event loop take together. */
+        static final long DIFFERENCE_MS_MAX = 10_000;
+
+        private final Map<Integer, Long> aheadMs = new ConcurrentSkipListMap<>();
+
+        /** @param ms how far the clock of that server is ahead of this one's; less than 0 if it is behind */
+        void compare(int server, long ms) {
+            Long before = aheadMs.put(server, ms);
+            boolean differed = before != null && differs(before);
+            if (differs(ms) && !differed) {
+                log.warn("{}", text(server, ms));
+            } else if (differed && !differs(ms)) {
+                log.info("the clock of server {} is synchronized with this server again", server);
+            }
+        }
+
+        void forget(int server) {
+            aheadMs.remove(server);
+        }
+
+        private static boolean differs(long ms) {
+            return Math.abs(ms) > DIFFERENCE_MS_MAX;
+        }
+
+        private static String text(int server, long ms) {
+            return "the clock of server " + server + " is " + text(Duration.ofMillis(Math.abs(ms)))
+                    + (ms > 0 ? " ahead of" : " behind")
+                    + " this server's clock; synchronize the clocks. The leader's clock determines timestamps and the"
+                    + " expiry of access tokens and TTL znodes";
+        }
+
+        private static String text(Duration time) {
+            return time.toDays() > 0
+                    ? time.toDays() + " days and " + time.toHoursPart() + " hours"
+                    : time.toHours() > 0
+                            ? time.toHours() + " hours and " + time.toMinutesPart() + " minutes"
+                            : time.toSeconds() + " seconds";
+        }
+
+        /** What is wrong, a sentence for each server whose clock is far from this one's. */
+        public List<String> attention() {
+            return aheadMs.entrySet().stream()
+                    .filter(each -> differs(each.getValue()))
+                    .map(each -> text(each.getKey(), each.getValue()))
+                    .toList();
+        }
+
+        /** The greatest difference to another server, in ms; 0 if there is none to compare with. */
+        public long differenceMs() {
+            return aheadMs.values().stream().mapToLong(Math::abs).max().orElse(0);
+        }
+    }
+}

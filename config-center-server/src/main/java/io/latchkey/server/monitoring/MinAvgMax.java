@@ -1,0 +1,33 @@
+package io.latchkey.server.monitoring;
+
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+
+/**
+ * The smallest, average and largest of some values, such as latencies in milliseconds.
+ *
+ * @param min 0 if there is no value yet
+ * @param max 0 if there is no value yet
+ */
+public record MinAvgMax(long count, double sum, long min, long max) {
+    public static final MinAvgMax NONE = new MinAvgMax(0, 0, 0, 0);
+
+    private static final int DIGITS = 4;
+
+    /** The same for the values of both together. */
+    public MinAvgMax with(MinAvgMax other) {
+        if (count == 0 || other.count == 0) {
+            return count == 0 ? other : this;
+        }
+        return new MinAvgMax(count + other.count, sum + other.sum, Math.min(min, other.min), Math.max(max, other.max));
+    }
+
+    /** Rounded as ZooKeeper does it; 0 if there is no value yet. */
+    public double average() {
+        return count == 0
+                ? 0
+                : BigDecimal.valueOf(sum / count)
+                        .setScale(DIGITS, RoundingMode.HALF_UP)
+                        .doubleValue();
+    }
+}

@@ -1,0 +1,44 @@
+package io.latchkey.server.monitoring;
+
+import java.util.concurrent.atomic.AtomicLong;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * What is traced of the work with clients, in ZooKeeper's bits. The lines appear if the logger of this class is set to
+ * TRACE. Any thread.
+ */
+public final class TraceMask {
+    public static final long REQUESTS = 1 << 1;
+    public static final long PINGS = 1 << 3;
+    public static final long SESSIONS = 1 << 5;
+    public static final long EVENTS = 1 << 6;
+
+    /** Operators enable tracing by this name, so it must not follow the class. */
+    private static final String LOGGER_NAME = "io.latchkey.server.ops.TraceMask";
+
+    private static final Logger log = LoggerFactory.getLogger(LOGGER_NAME);
+
+    /** ZooKeeper's default: requests, packets of servers, sessions, warnings. */
+    private static final long USUAL = REQUESTS | 1 << 4 | SESSIONS | 1 << 8;
+
+    private final AtomicLong mask = new AtomicLong(USUAL);
+
+    public long get() {
+        return mask.get();
+    }
+
+    public void set(long bits) {
+        mask.set(bits);
+        log.info("Set text trace mask to 0x{}", Long.toHexString(bits));
+    }
+
+    /** Whether {@link #trace} would write a line of this kind. */
+    public boolean traces(long kind) {
+        return log.isTraceEnabled() && (mask.get() & kind) != 0;
+    }
+
+    public void trace(String client, String what) {
+        log.trace("{} {}", client, what);
+    }
+}

@@ -1,0 +1,74 @@
+package io.latchkey.server.monitoring;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Who watches which nodes.
+ *
+ * @param left how many watches were left out, because the list would be too long
+ */
+public record WatchList(List<Watching> watching, long left) {
+    /** How many watches are listed. That is enough to find a problem, and it takes only a moment. */
+    public static final int LISTED_MAX = 100_000;
+
+    public record Watching(long sessionId, List<String> paths) {}
+
+    /** Joins several lists, up to the allowed length. */
+    public static WatchList of(List<WatchList> parts) {
+        List<Watching> all = new ArrayList<>();
+        long left = 0;
+        int room = LISTED_MAX;
+        for (WatchList part : parts) {
+            left += part.left;
+            for (Watching w : part.watching) {
+                int taken = Math.min(room, w.paths.size());
+                left += w.paths.size() - taken;
+                room -= taken;
+                if (taken > 0) {
+                    all.add(new Watching(w.sessionId, w.paths.subList(0, taken)));
+                }
+            }
+        }
+        return new WatchList(all, left);
+    }
+
+    public SortedMap<Long, SortedSet<String>> bySession() {
+        SortedMap<Long, SortedSet<String>> paths = new TreeMap<>();
+        watching.forEach(
+                w -> paths.computeIfAbsent(w.sessionId, id -> new TreeSet<>()).addAll(w.paths));
+        return paths;
+    }
+
+    public SortedMap<String, SortedSet<Long>> byPath() {
+        SortedMap<String, SortedSet<Long>> sessions = new TreeMap<>();
+        watching.forEach(w -> w.paths.forEach(
+                path -> sessions.computeIfAbsent(path, p -> new TreeSet<>()).add(w.sessionId)));
+        return sessions;
+    }
+
+    /** The text that the words {@code wchc} and {@code wchp} answer. */
+    public String text(boolean byPath) {
+        StringBuilder out = new StringBuilder();
+        if (byPath) {
+            byPath().forEach((path, sessions) -> {
+                out.append(path).append('\n');
+                sessions.forEach(
+                        id -> out.append("\t0x").append(Long.toHexString(id)).append('\n'));
+            });
+        } else {
+            bySession().forEach((id, paths) -> {
+                out.append("0x").append(Long.toHexString(id)).append('\n');
+                paths.forEach(path -> out.append('\t').append(path).append('\n'));
+            });
+        }
+        if (left > 0) {
+            out.append("and ").append(left).append(" more watches\n");
+        }
+        return out.append('\n').toString();
+    }
+}

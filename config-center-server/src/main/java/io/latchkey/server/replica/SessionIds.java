@@ -1,0 +1,29 @@
+package io.latchkey.server.replica;
+
+import java.security.SecureRandom;
+
+/** Makes ids and passwords of new sessions. Any thread. */
+public final class SessionIds {
+    public static final int PASSWORD_BYTES = 16;
+
+    private static final long RANDOM_ID_MASK = 0x00ff_ffff_ffff_ffffL;
+
+    private final SecureRandom random = new SecureRandom();
+    private final int serverId;
+
+    /** @param serverId 1 to 254: the top byte of the ids, so that two servers never make the same id */
+    public SessionIds(int serverId) {
+        this.serverId = serverId;
+    }
+
+    public long newId() {
+        long id = random.nextLong() & RANDOM_ID_MASK;
+        return (long) serverId << 56 | (id == 0 ? 1 : id);
+    }
+
+    public byte[] newPassword() {
+        byte[] password = new byte[PASSWORD_BYTES];
+        random.nextBytes(password);
+        return password;
+    }
+}

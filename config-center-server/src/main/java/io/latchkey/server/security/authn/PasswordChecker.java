@@ -1,0 +1,280 @@
+package io.latchkey.server.security.authn;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import io.latchkey.server.audit.AuditLog;
+import io.latchkey.server.security.account.AccessRefusal;
+import io.latchkey.server.security.account.TokenUses;
+import io.latchkey.server.security.authz.AccessRights;
+import io.latchkey.server.security.authz.PasswordHash;
+import io.latchkey.server.security.authz.User;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.WorkerExecutor;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.SecureRandom;
+import java.util.Base64;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks passwords and makes their hashes, for all ports of a server, on two threads of its own. A right password is
+ * remembered, under a key of this process, until the user changes. Otherwise it would take minutes when all clients
+ * connect again at once. Any thread.
+ */
+public final class PasswordChecker {
+    private static final int THREADS = 2;
+    private static final int WAITING_MAX = 200;
+    private static final int REMEMBERED_MAX = 10_000;
+    private static final int PASSWORD_MAX = 1_000;
+    private static final String MAC = "HmacSHA256";
+
+    private final WorkerExecutor workers;
+    private final int rounds;
+    private final PasswordHash.Hashing hashing;
+    /**
+     * A hash that fits no password. It is checked for unknown users, who cost as much as known ones.
+     */
+    private final String nobodys;
+
+    private final SecureRandom random = new SecureRandom();
+    private final SecretKeySpec key;
+    private final AtomicInteger waiting = new AtomicInteger();
+    private final SignInThrottle throttle = new SignInThrottle();
+    private final AuditLog audit = new AuditLog(System::nanoTime);
+    private final TokenUses tokens = new TokenUses();
+    private final Cache<String, String> remembered =
+            Caffeine.newBuilder().maximumSize(REMEMBERED_MAX).build();
+
+    /** @param rounds {@link PasswordHash#ROUNDS}, or fewer in tests */
+    public PasswordChecker(Vertx vertx, int rounds) {
+        this(vertx, rounds, PasswordHash::hash);
+    }
+
+    PasswordChecker(Vertx vertx, int rounds, PasswordHash.Hashing hashing) {
+        this.rounds = rounds;
+        this.hashing = hashing;
+        nobodys = "pbkdf2-sha256:" + rounds + ":AAAAAAAAAAAAAAAAAAAAAA:AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA";
+        workers = vertx.createSharedWorkerExecutor("passwords", THREADS);
+        byte[] secret = new byte[32];
+        random.nextBytes(secret);
+        key = new SecretKeySpec(secret, MAC);
+    }
+
+    /** The result of checking a password. */
+    public enum Outcome {
+        RIGHT,
+        /** The user is unknown or disabled, or the password is wrong; the client is not told which. */
+        WRONG,
+        /** This address has guessed too often; the password was not looked at. */
+        TOO_MANY,
+        /** Too many passwords are being checked already. */
+        BUSY
+    }
+
+    /**
+     * Who wants to sign in.
+     *
+     * @param address the client's
+     * @param door the way by which it came, for the audit trail
+     */
+    public record Attempt(String name, String address, String door, long nowMs) {}
+
+    /** @param user who that is, as he was when the password was checked; null if there is no user of that name */
+    public record Result(Outcome outcome, @Nullable User user) {}
+
+    /** Whether a password is that of a user. */
+    public interface Comparison {
+        /** Null if too many passwords are being checked already. */
+        Future<@Nullable Boolean> fits(AccessRights rights);
+    }
+
+    /** The same as {@link #check(Attempt, String, AccessRights, Supplier)}, for rights that are the newest. */
+    public Future<Outcome> check(
+            String name, AccessRights rights, String password, String address, String door, long nowMs) {
+        return check(new Attempt(name, address, door, nowMs), password, rights, () -> Future.succeededFuture(rights))
+                .map(Result::outcome);
+    }
+
+    /**
+     * Checks a password. That costs as much as for the user whose password costs most, whoever it is.
+     *
+     * @param rights have the user, if there is one of that name
+     * @param newest as for {@link #judge}
+     */
+    public Future<Result> check(
+            Attempt by, String password, AccessRights rights, Supplier<Future<AccessRights>> newest) {
+        String memory = memory(by.name(), password);
+        User known = rights.user(by.name());
+        if (known != null && stored(known).equals(remembered.getIfPresent(memory))) {
+            return Future.succeededFuture(new Result(Outcome.RIGHT, known));
+        }
+        if (password.length() > PASSWORD_MAX) {
+            return Future.succeededFuture(new Result(Outcome.WRONG, null));
+        }
+        return judge(by, rights, newest, then -> {
+            String stored = stored(then.user(by.name()));
+            int roundsInAll = Math.max(rounds, then.passwordRounds);
+            return work(() -> PasswordHash.fits(password, stored, roundsInAll, hashing) && !stored.equals(nobodys))
+                    .onSuccess(right -> {
+                        if (right != null && right) {
+                            remembered.put(memory, stored);
+                        }
+                    });
+        });
+    }
+
+    private String stored(@Nullable User user) {
+        return user == null || user.disabled() || user.password() == null ? nobodys : user.password();
+    }
+
+    /**
+     * Slows down and records those who guess passwords, by whatever way they prove them.
+     *
+     * @param newest what has been committed anywhere: this server may lag behind the one that has made the user, or
+     *     changed the password; only asked when the password is wrong here
+     */
+    public Future<Result> judge(
+            Attempt by, AccessRights rights, Supplier<Future<AccessRights>> newest, Comparison comparison) {
+        if (throttle.waitMs(by.name(), by.address(), by.nowMs()) > 0) {
+            return Future.succeededFuture(new Result(Outcome.TOO_MANY, null));
+        }
+        User user = rights.user(by.name());
+        return comparison
+                .fits(rights)
+                .compose(right -> right == null || right
+                        ? Future.succeededFuture(judged(by, user, right))
+                        : newest.get().otherwise(rights).compose(then -> {
+                            User now = then.user(by.name());
+                            return Objects.equals(now, user)
+                                    ? Future.succeededFuture(judged(by, user, false))
+                                    : comparison.fits(then).map(rightNow -> judged(by, now, rightNow));
+                        }));
+    }
+
+    private Result judged(Attempt by, @Nullable User user, @Nullable Boolean right) {
+        if (right == null) {
+            return new Result(Outcome.BUSY, null);
+        } else if (right) {
+            throttle.succeeded(by.name(), by.address());
+            return new Result(Outcome.RIGHT, user);
+        }
+        throttle.failed(by.name(), by.address(), by.nowMs());
+        audit.refused(by.name(), user != null, by.address(), by.door());
+        return new Result(Outcome.WRONG, null);
+    }
+
+    /** The hash to store; fails with {@link AccessRefusal} if too many passwords are being worked on. */
+    public Future<String> make(String password) {
+        return work(() -> PasswordHash.make(password, rounds, random)).map(hash -> {
+            if (hash == null) {
+                throw AccessRefusal.conflict("too many password checks are in progress; retry shortly");
+            }
+            return hash;
+        });
+    }
+
+    private interface Work<T> {
+        T get();
+    }
+
+    /** Null if too much work is waiting. */
+    private <T> Future<@Nullable T> work(Work<T> work) {
+        if (waiting.incrementAndGet() > WAITING_MAX) {
+            waiting.decrementAndGet();
+            return Future.succeededFuture();
+        }
+        return workers.<@Nullable T>executeBlocking(work::get, false).andThen(done -> waiting.decrementAndGet());
+    }
+
+    private String memory(String name, String password) {
+        try {
+            Mac mac = Mac.getInstance(MAC);
+            mac.init(key);
+            byte[] text = (name + "\0" + password).getBytes(StandardCharsets.UTF_8);
+            return Base64.getEncoder().encodeToString(mac.doFinal(text));
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("every Java platform has HMAC with SHA-256", e);
+        }
+    }
+
+    /** Where sign-ins that are refused are counted. */
+    public AuditLog audit() {
+        return audit;
+    }
+
+    /** Where it is noted which tokens are used. */
+    public TokenUses tokens() {
+        return tokens;
+    }
+
+    /** New secrets for tokens and sessions. */
+    public SecureRandom random() {
+        return random;
+    }
+
+    public void close() {
+        workers.close();
+    }
+
+    /**
+     * Slows down everybody who guesses passwords, but lets strangers lock nobody out. After some wrong passwords for an
+     * account, an address has to wait before it may try again; other addresses need not. After many of them, it has to
+     * wait for all accounts. Signing in ends the waiting. In the memory of one server. Any thread.
+     */
+    public static final class SignInThrottle {
+        private static final int ENTRIES_MAX = 100_000;
+        private static final int FREE_FOR_ACCOUNT = 5;
+        private static final int FREE_FOR_ADDRESS = 50;
+        private static final long WAIT_MAX_MS = TimeUnit.MINUTES.toMillis(1);
+        private static final long FORGOTTEN_AFTER_MS = TimeUnit.MINUTES.toMillis(15);
+
+        private record Failures(int count, long lastMs) {}
+
+        private final Cache<String, Failures> failures =
+                Caffeine.newBuilder().maximumSize(ENTRIES_MAX).build();
+
+        /** How long this address has to wait before it may try that account again; 0 if it need not. */
+        public long waitMs(String user, String address, long nowMs) {
+            long forAccount = waitMs(failures.getIfPresent(account(user, address)), FREE_FOR_ACCOUNT, nowMs);
+            return Math.max(forAccount, waitMs(failures.getIfPresent(address), FREE_FOR_ADDRESS, nowMs));
+        }
+
+        private static long waitMs(@Nullable Failures past, int free, long nowMs) {
+            if (past == null || past.count() < free || nowMs - past.lastMs() > FORGOTTEN_AFTER_MS) {
+                return 0;
+            }
+            long pauseMs = Math.min(WAIT_MAX_MS, 1_000L << Math.min(10, past.count() - free));
+            return Math.max(0, past.lastMs() + pauseMs - nowMs);
+        }
+
+        public void failed(String user, String address, long nowMs) {
+            count(account(user, address), nowMs);
+            count(address, nowMs);
+        }
+
+        private void count(String key, long nowMs) {
+            failures.asMap()
+                    .compute(
+                            key,
+                            (k, past) -> past == null || nowMs - past.lastMs() > FORGOTTEN_AFTER_MS
+                                    ? new Failures(1, nowMs)
+                                    : new Failures(past.count() + 1, nowMs));
+        }
+
+        void succeeded(String user, String address) {
+            failures.invalidate(account(user, address));
+            failures.invalidate(address);
+        }
+
+        private static String account(String user, String address) {
+            return address + " " + user;
+        }
+    }
+}

@@ -1,0 +1,170 @@
+package io.latchkey.server.security.authn;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The servers' side of SASL DIGEST-MD5 (RFC 2831), as ZooKeeper's clients speak it: one challenge, one response. It
+ * can't work with the hash of a password. It needs a secret that lets a client sign in as the password does, so the
+ * server keeps one only for users who need it.
+ */
+public final class SaslDigest {
+    private static final String REALM = "zk-sasl-md5";
+    private static final String SERVICE = "zookeeper/" + REALM;
+    private static final Pattern DIRECTIVE =
+            Pattern.compile("(?<![a-z-])([a-z-]++)=(?:\"((?:[^\"\\\\]++|\\\\.)*+)\"|([^,\"]*))");
+
+    /** RFC 2831, section 2.1.2. The response of an unauthenticated client is parsed on the event loop. */
+    private static final int RESPONSE_LENGTH_MAX = 4_096;
+
+    private final String nonce;
+
+    /** @param nonce a random text that nobody can predict, for one sign-in */
+    public SaslDigest(String nonce) {
+        this.nonce = nonce;
+    }
+
+    /**
+     * The result of a right response.
+     *
+     * @param proof that this server knows the secret too
+     */
+    public record Signed(String user, byte[] proof) {}
+
+    /**
+     * What the server has to keep of a password. Where there are letters beyond ASCII, clients disagree: Java's follows
+     * RFC 2831 and takes ISO 8859-1 for a text that fits, others take UTF-8 for all. So there are two hashes then, with
+     * a space between them, that of UTF-8 first.
+     */
+    public static String secret(String user, String password) {
+        String all = hash(user.getBytes(StandardCharsets.UTF_8), password.getBytes(StandardCharsets.UTF_8));
+        String narrow = hash(narrow(user), narrow(password));
+        return all.equals(narrow) ? all : all + " " + narrow;
+    }
+
+    private static String hash(byte[] user, byte[] password) {
+        return Base64.getEncoder().encodeToString(md5(join(join(user, ":" + REALM + ":"), password)));
+    }
+
+    /** In ISO 8859-1, if that has all letters. */
+    private static byte[] narrow(String text) {
+        boolean fits = StandardCharsets.ISO_8859_1.newEncoder().canEncode(text);
+        return text.getBytes(fits ? StandardCharsets.ISO_8859_1 : StandardCharsets.UTF_8);
+    }
+
+    public byte[] challenge() {
+        return ("realm=\"" + REALM + "\",nonce=\"" + nonce + "\",qop=\"auth\",charset=utf-8,algorithm=md5-sess")
+                .getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** Whom a response is said to be from; empty if it does not say so. */
+    public static String user(byte[] response) {
+        return directives(text(response)).getOrDefault("username", "");
+    }
+
+    /**
+     * Checks the response to {@link #challenge}.
+     *
+     * @param secrets gives what {@link #secret} has made for a user; null if there is none
+     * @return null if the response is wrong
+     */
+    public @Nullable Signed check(byte[] response, Function<String, @Nullable String> secrets) {
+        Map<String, String> said = directives(text(response));
+        String user = said.getOrDefault("username", "");
+        String secret = secrets.apply(user);
+        boolean sound = said.getOrDefault("nonce", "").equals(nonce)
+                && said.getOrDefault("realm", "").equals(REALM)
+                && said.getOrDefault("digest-uri", "").equals(SERVICE)
+                && said.getOrDefault("nc", "").equals("00000001")
+                && said.getOrDefault("qop", "auth").equals("auth");
+        if (secret == null || !sound) {
+            return null;
+        }
+        for (String hash : secret.split(" ", -1)) {
+            String key = hex(md5(join(
+                    Base64.getDecoder().decode(hash),
+                    ":" + nonce + ":" + said.getOrDefault("cnonce", "")
+                            + (said.containsKey("authzid") ? ":" + said.get("authzid") : ""))));
+            boolean right = MessageDigest.isEqual(
+                    digest(key, said, "AUTHENTICATE:" + SERVICE).getBytes(StandardCharsets.US_ASCII),
+                    said.getOrDefault("response", "").getBytes(StandardCharsets.US_ASCII));
+            if (right) {
+                String proof = "rspauth=" + digest(key, said, ":" + SERVICE);
+                return new Signed(user, proof.getBytes(StandardCharsets.UTF_8));
+            }
+        }
+        return null;
+    }
+
+    /** Some clients don't say that they write UTF-8, and do. */
+    private static String text(byte[] response) {
+        try {
+            return StandardCharsets.UTF_8
+                    .newDecoder()
+                    .decode(ByteBuffer.wrap(response))
+                    .toString();
+        } catch (CharacterCodingException e) {
+            return new String(response, StandardCharsets.ISO_8859_1);
+        }
+    }
+
+    private String digest(String key, Map<String, String> said, String what) {
+        String all = String.join(
+                ":",
+                key,
+                nonce,
+                said.getOrDefault("nc", ""),
+                said.getOrDefault("cnonce", ""),
+                "auth",
+                hex(md5(what.getBytes(StandardCharsets.UTF_8))));
+        return hex(md5(all.getBytes(StandardCharsets.UTF_8)));
+    }
+
+    private static Map<String, String> directives(String text) {
+        Map<String, String> directives = new HashMap<>();
+        if (text.length() > RESPONSE_LENGTH_MAX) {
+            return directives;
+        }
+        Matcher matcher = DIRECTIVE.matcher(text);
+        while (matcher.find()) {
+            String quoted = matcher.group(2);
+            directives.putIfAbsent(
+                    matcher.group(1), quoted == null ? matcher.group(3).strip() : quoted.replaceAll("\\\\(.)", "$1"));
+        }
+        return directives;
+    }
+
+    private static byte[] join(byte[] head, String tail) {
+        return join(head, tail.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private static byte[] join(byte[] head, byte[] tail) {
+        byte[] all = new byte[head.length + tail.length];
+        System.arraycopy(head, 0, all, 0, head.length);
+        System.arraycopy(tail, 0, all, head.length, tail.length);
+        return all;
+    }
+
+    private static String hex(byte[] bytes) {
+        return HexFormat.of().formatHex(bytes);
+    }
+
+    private static byte[] md5(byte[] bytes) {
+        try {
+            return MessageDigest.getInstance("MD5").digest(bytes);
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every Java platform has MD5", e);
+        }
+    }
+}

@@ -1,0 +1,87 @@
+package io.latchkey.server.security.authz;
+
+import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
+import java.security.SecureRandom;
+import java.util.Base64;
+import javax.crypto.SecretKeyFactory;
+import javax.crypto.spec.PBEKeySpec;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * PBKDF2 with HMAC-SHA-256, salted, written with its parameters as {@code pbkdf2-sha256:ROUNDS:SALT:HASH}. It takes a
+ * tenth of a second of processor time, on purpose: never on an event loop.
+ */
+public final class PasswordHash {
+    /** As OWASP advises. */
+    public static final int ROUNDS = 600_000;
+
+    /** Tells what is right when {@link #isPassword} says no. */
+    public static final String PASSWORD = "a password must have 8 to 1000 characters";
+
+    private static final String SCHEME = "pbkdf2-sha256";
+    private static final int SALT_BYTES = 16;
+    private static final int HASH_BITS = 256;
+    private static final int PASSWORD_MIN = 8;
+    private static final int PASSWORD_MAX = 1_000;
+
+    private PasswordHash() {}
+
+    public static boolean isPassword(String text) {
+        return text.length() >= PASSWORD_MIN && text.length() <= PASSWORD_MAX;
+    }
+
+    public static String make(String password, int rounds, SecureRandom random) {
+        byte[] salt = new byte[SALT_BYTES];
+        random.nextBytes(salt);
+        Base64.Encoder text = Base64.getEncoder().withoutPadding();
+        return String.join(
+                ":",
+                SCHEME,
+                String.valueOf(rounds),
+                text.encodeToString(salt),
+                text.encodeToString(hash(password, salt, rounds)));
+    }
+
+    /** Makes a hash that takes as many rounds as it is told. */
+    public interface Hashing {
+        byte[] hash(String password, byte[] salt, int rounds);
+    }
+
+    /**
+     * Whether this is the password. Takes the same number of rounds for each stored one: {@code roundsInAll}, and one
+     * more. So the time tells neither whose password was made with which setting, nor who exists.
+     *
+     * @param roundsInAll at least those of the stored one
+     */
+    public static boolean fits(String password, String stored, int roundsInAll, Hashing hashing) {
+        String[] parts = stored.split(":", -1);
+        if (parts.length != 4 || !parts[0].equals(SCHEME)) {
+            throw new IllegalStateException("a password hash uses a scheme that this version does not support");
+        }
+        int rounds = Integer.parseInt(parts[1]);
+        byte[] salt = Base64.getDecoder().decode(parts[2]);
+        byte[] found = hashing.hash(password, salt, rounds);
+        byte[] rest = hashing.hash(password, salt, Math.max(0, roundsInAll - rounds) + 1);
+        return rest.length > 0 && MessageDigest.isEqual(Base64.getDecoder().decode(parts[3]), found);
+    }
+
+    /** How many rounds a stored password takes; 0 if there is none, or if this release can't tell. */
+    static int rounds(@Nullable String stored) {
+        String[] parts = stored == null ? new String[0] : stored.split(":", -1);
+        return parts.length == 4 && parts[0].equals(SCHEME) ? Integer.parseInt(parts[1]) : 0;
+    }
+
+    public static byte[] hash(String password, byte[] salt, int rounds) {
+        PBEKeySpec spec = new PBEKeySpec(password.toCharArray(), salt, rounds, HASH_BITS);
+        try {
+            return SecretKeyFactory.getInstance("PBKDF2WithHmacSHA256")
+                    .generateSecret(spec)
+                    .getEncoded();
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("every Java platform has PBKDF2 with HMAC-SHA-256", e);
+        } finally {
+            spec.clearPassword();
+        }
+    }
+}

@@ -1,0 +1,83 @@
+package io.latchkey.server.security.authz;
+
+import io.latchkey.protocol.ZPath;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** A name for some rules. Somebody who has several roles may do what any of them allows. */
+public record Role(String name, List<Rule> rules) {
+    public static final String ADMIN = "admin";
+    /**
+     * What clients of the client port may do without signing in: everything, until an administrator gives this role
+     * other rules.
+     */
+    public static final String ANONYMOUS = "anonymous";
+
+    /** Roles that exist from the start and can't be changed. */
+    static final Map<String, Role> BUILT_IN = builtIn();
+
+    /** {@link #ANONYMOUS} as long as nobody has changed it. */
+    public static final Role FREE = role(
+            ANONYMOUS,
+            List.of("read config:", "write config:", "read lock:", "lock lock:", "read path:/", "write path:/"));
+
+    public Role {
+        rules = List.copyOf(rules);
+    }
+
+    public boolean isBuiltIn() {
+        return BUILT_IN.containsKey(name);
+    }
+
+    /**
+     * A built-in role for one namespace alone, such as {@code service:orders}; null if the name means none. Locks are
+     * as in the whole role, the ensemble and other paths are left out.
+     */
+    static @Nullable Role ofNamespace(String name) {
+        int colon = name.indexOf(':');
+        Role whole = colon < 0 ? null : BUILT_IN.get(name.substring(0, colon));
+        String namespace = name.substring(colon + 1);
+        if (whole == null
+                || whole.name().equals(ADMIN)
+                || namespace.contains("*")
+                || ZPath.nameProblem(namespace) != null
+                || ZPath.problem("/config/" + namespace) != null) {
+            return null;
+        }
+        return new Role(
+                name,
+                whole.rules().stream()
+                        .filter(rule -> rule.scope().kind() != Target.Kind.PATH
+                                && rule.scope().kind() != Target.Kind.SERVER)
+                        .map(rule -> rule.scope().kind() == Target.Kind.CONFIG
+                                ? new Rule(rule.verb(), Target.namespace(namespace))
+                                : rule)
+                        .toList());
+    }
+
+    private static Map<String, Role> builtIn() {
+        List<String> viewer = List.of("read config:", "read lock:", "read path:/", "read server");
+        List<String> editor = with(viewer, "write config:");
+        List<String> publisher = with(editor, "administer config:");
+        List<String> admin = with(
+                publisher, "write path:/", "lock lock:", "administer lock:", "administer path:/", "administer server");
+        return Stream.of(
+                        role("viewer", viewer),
+                        role("editor", editor),
+                        role("publisher", publisher),
+                        role("service", List.of("read config:", "read lock:", "lock lock:")),
+                        role(ADMIN, admin))
+                .collect(Collectors.toUnmodifiableMap(Role::name, role -> role));
+    }
+
+    private static List<String> with(List<String> rules, String... more) {
+        return Stream.concat(rules.stream(), Stream.of(more)).toList();
+    }
+
+    private static Role role(String name, List<String> rules) {
+        return new Role(name, rules.stream().map(Rule::parse).toList());
+    }
+}

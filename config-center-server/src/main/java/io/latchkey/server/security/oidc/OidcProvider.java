@@ -1,0 +1,423 @@
+package io.latchkey.server.security.oidc;
+
+import io.latchkey.protocol.Sha256;
+import io.latchkey.server.security.tls.ClientTls;
+import io.vertx.core.json.DecodeException;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.net.URLEncoder;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import javax.crypto.Cipher;
+import javax.crypto.spec.GCMParameterSpec;
+import javax.crypto.spec.SecretKeySpec;
+import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
+
+/** Talks to the provider, and trusts only what it has signed. All methods block; any thread. */
+public final class OidcProvider {
+    private static final long SIGN_IN_MS = Duration.ofMinutes(10).toMillis();
+    /** After that, the provider is asked again how it works. */
+    private static final long DESCRIPTION_MS = Duration.ofMinutes(10).toMillis();
+
+    private final OidcConfig config;
+    private final CodeExchange exchange = new CodeExchange();
+    private final SecureRandom random = new SecureRandom();
+    private volatile @Nullable Known known;
+
+    /** The provider as it was when it was last asked. */
+    private record Known(ProviderClient http, ProviderDescription description, ProviderTokens tokens, long untilMs) {}
+
+    /**
+     * The beginning of a sign-in.
+     *
+     * @param address to which the browser is sent
+     * @param cookie that the browser keeps until it comes back
+     */
+    public record Begun(String address, String cookie) {}
+
+    /**
+     * Somebody whom the provider knows.
+     *
+     * @param issuer the provider
+     * @param subject the person, for ever
+     * @param name what the person is called now; others may be called so too
+     * @param names that, the user name, and the e-mail address if the provider has confirmed it
+     * @param roles of this person here
+     */
+    public record Person(String issuer, String subject, String name, List<String> names, List<String> roles) {}
+
+    /** Somebody does not get in; the message says why. */
+    public static final class Refused extends Exception {
+        private static final long serialVersionUID = 1;
+
+        private final Kind kind;
+        private final transient @Nullable Person person;
+
+        /** Who can do something about it. */
+        public enum Kind {
+            /** The person: by beginning again. */
+            BEGIN_AGAIN,
+            /** The person, at the provider. */
+            DECLINED,
+            /** Whoever puts people into groups. */
+            NO_ROLE,
+            /** Nobody here: the provider does not answer. */
+            UNREACHABLE,
+            /** An administrator: provider and servers don't fit together. */
+            SET_UP_WRONGLY
+        }
+
+        private Refused(Kind kind, String message, @Nullable Throwable cause) {
+            this(kind, message, cause, null);
+        }
+
+        private Refused(Kind kind, String message, @Nullable Throwable cause, @Nullable Person person) {
+            super(message, cause);
+            this.kind = kind;
+            this.person = person;
+        }
+
+        static Refused beginAgain(String message) {
+            return new Refused(Kind.BEGIN_AGAIN, message + "; sign in again", null);
+        }
+
+        /** @param person who has no role any more; null if the provider has not told it for sure */
+        static Refused noRole(String message, @Nullable Person person) {
+            return new Refused(Kind.NO_ROLE, message, null, person);
+        }
+
+        static Refused setUpWrongly(String message) {
+            return new Refused(Kind.SET_UP_WRONGLY, message, null);
+        }
+
+        static Refused unreachable(String message, @Nullable Throwable cause) {
+            String others = "; passwords and access tokens still work";
+            return new Refused(Kind.UNREACHABLE, "cannot reach the identity provider: " + message + others, cause);
+        }
+
+        public Kind kind() {
+            return kind;
+        }
+
+        /** Who may nothing here any more, as the provider says; null if that is not the reason. */
+        public @Nullable Person person() {
+            return person;
+        }
+    }
+
+    public OidcProvider(OidcConfig config) {
+        this.config = config;
+    }
+
+    public Begun begin(long nowMs) throws Refused {
+        SignInState state = SignInState.make(random, nowMs + SIGN_IN_MS);
+        ProviderDescription provider = known(nowMs).description();
+        String scopes = config.scopes() == null ? provider.usualScopes() : config.scopes();
+        String address = provider.authorization(CodeExchange.form(Map.of(
+                "response_type", "code",
+                "scope", scopes,
+                "client_id", config.clientId(),
+                "redirect_uri", config.callback(),
+                "state", state.state(),
+                "nonce", state.nonce(),
+                "code_challenge", state.challenge(),
+                "code_challenge_method", "S256")));
+        return new Begun(address, state.seal(config.clientSecret(), random));
+    }
+
+    /**
+     * The end of a sign-in.
+     *
+     * @param cookie as {@link #begin} has made it
+     */
+    public Person end(String cookie, String state, String code, long nowMs) throws Refused {
+        SignInState begun = begun(cookie, state, nowMs);
+        Known provider = known(nowMs);
+        JsonObject answer = exchange.tokens(provider.http(), provider.description(), code, begun.verifier());
+        String token = answer.getValue("id_token") instanceof String text ? text : "";
+        if (token.isEmpty()) {
+            throw Refused.setUpWrongly(
+                    "the identity provider returned no id_token; http.oidcScopes must contain openid");
+        }
+        Map<String, Object> identity = provider.tokens().identity(token, config.clientId(), begun.nonce());
+        String access = answer.getValue("access_token") instanceof String text ? text : null;
+        return new PersonSearch(
+                        config.issuer(), config.people(), provider.http(), provider.description(), provider.tokens())
+                .find(identity, access);
+    }
+
+    private SignInState begun(String cookie, String state, long nowMs) throws Refused {
+        SignInState begun = SignInState.open(cookie, config.clientSecret(), nowMs);
+        if (begun == null || !begun.state().equals(state)) {
+            throw Refused.beginAgain("this sign-in has expired or was started in another browser");
+        }
+        return begun;
+    }
+
+    /** What was known before counts on while the provider can't be asked again. */
+    private Known known(long nowMs) throws Refused {
+        Known before = known;
+        if (before != null && nowMs < before.untilMs()) {
+            return before;
+        }
+        try {
+            ProviderClient http = new ProviderClient(trusted());
+            ProviderDescription description = describe(http);
+            ProviderTokens tokens = before != null && before.description().equals(description)
+                    ? before.tokens()
+                    : new ProviderTokens(description, http);
+            Known now = new Known(http, description, tokens, nowMs + DESCRIPTION_MS);
+            known = now;
+            return now;
+        } catch (Refused refused) {
+            if (before == null) {
+                throw refused;
+            }
+            return before;
+        }
+    }
+
+    private @Nullable SSLContext trusted() throws Refused {
+        try {
+            return config.authority() == null ? null : ClientTls.trusting(config.authority());
+        } catch (IOException e) {
+            throw Refused.setUpWrongly("http.oidcAuthority: " + e.getMessage());
+        }
+    }
+
+    private ProviderDescription describe(ProviderClient http) throws Refused {
+        String place = config.issuer().replaceAll("/$", "") + "/.well-known/openid-configuration";
+        ProviderClient.Answer answer = http.ask(ProviderClient.to(place));
+        if (answer.status() >= 500) {
+            throw Refused.unreachable(place + " returned status " + answer.status(), null);
+        }
+        if (!answer.isOk()) {
+            throw Refused.setUpWrongly("no OpenID Connect metadata found at " + place + " (" + answer.error()
+                    + "); http.oidcIssuer must match the provider's issuer URL exactly");
+        }
+        return ProviderDescription.of(
+                answer.json(), config.issuer(), config.people().tenants());
+    }
+
+    /**
+     * The end of a sign-in that the provider has declined.
+     *
+     * @param error of OAuth
+     * @param description what else the provider says; null if nothing
+     */
+    public Refused declined(String cookie, String state, String error, @Nullable String description, long nowMs) {
+        try {
+            begun(cookie, state, nowMs); // else anybody could put his words on a page of ours
+        } catch (Refused refused) {
+            return refused;
+        }
+        String words = "the identity provider returned an error: " + ProviderClient.words(error, description);
+        return switch (error) {
+            case "access_denied", "login_required", "interaction_required", "consent_required" ->
+                new Refused(Refused.Kind.DECLINED, words, null);
+            case "temporarily_unavailable", "server_error" -> new Refused(Refused.Kind.UNREACHABLE, words, null);
+            case "invalid_scope" -> Refused.setUpWrongly(words + "; check http.oidcScopes");
+            default -> Refused.setUpWrongly(words);
+        };
+    }
+
+    /**
+     * Changes the code that a browser has brought for tokens. Providers differ in how they want these servers to prove
+     * who they are, and don't always say so; the way that has worked is tried first. Blocks; any thread.
+     */
+    private final class CodeExchange {
+        private volatile @Nullable Proof known;
+
+        private enum Proof {
+            /** In a header, where both parts have to be encoded as in a form (RFC 6749, 2.3.1). */
+            HEADER("client_secret_basic"),
+            FORM("client_secret_post"),
+            /** For providers that take the header as it is. */
+            PLAIN_HEADER("client_secret_basic");
+
+            private final String method;
+
+            Proof(String method) {
+                this.method = method;
+            }
+        }
+
+        /** @throws OidcProvider.Refused if the provider does not take the code, or does not know these servers */
+        JsonObject tokens(ProviderClient http, ProviderDescription provider, String code, String verifier)
+                throws OidcProvider.Refused {
+            Map<String, String> form = new TreeMap<>(Map.of(
+                    "grant_type",
+                    "authorization_code",
+                    "code",
+                    code,
+                    "redirect_uri",
+                    config.callback(),
+                    "code_verifier",
+                    verifier));
+            String error = "it supports neither client_secret_basic nor client_secret_post";
+            for (Proof proof : proofs(provider)) {
+                ProviderClient.Answer answer = http.ask(request(provider.token(), form, proof));
+                if (answer.isOk()) {
+                    known = proof;
+                    return answer.json();
+                }
+                error = answer.error();
+                if (error.startsWith("invalid_grant")) {
+                    throw OidcProvider.Refused.beginAgain("the authorization code is no longer valid (" + error + ")");
+                }
+                if (answer.status() != 401 && !error.startsWith("invalid_client")) {
+                    break;
+                }
+            }
+            throw OidcProvider.Refused.setUpWrongly("the identity provider rejected this client: " + error
+                    + ". Check that http.oidcClientId, http.oidcClientSecretFile and http.url match the registration");
+        }
+
+        private List<Proof> proofs(ProviderDescription provider) {
+            List<Proof> proofs = new ArrayList<>();
+            Proof first = known;
+            if (first != null) {
+                proofs.add(first);
+            }
+            for (Proof proof : Proof.values()) {
+                boolean same =
+                        proof == Proof.PLAIN_HEADER && header(Proof.HEADER).equals(header(proof));
+                if (proof != first && !same && provider.takes(proof.method)) {
+                    proofs.add(proof);
+                }
+            }
+            return proofs;
+        }
+
+        private HttpRequest.Builder request(String address, Map<String, String> form, Proof proof)
+                throws OidcProvider.Refused {
+            Map<String, String> all = new TreeMap<>(form);
+            HttpRequest.Builder request = ProviderClient.to(address)
+                    .header("Content-Type", "application/x-www-form-urlencoded")
+                    .header("Accept", "application/json");
+            if (proof == Proof.FORM) {
+                all.put("client_id", config.clientId());
+                all.put("client_secret", config.clientSecret());
+            } else {
+                request.header("Authorization", header(proof));
+            }
+            return request.POST(BodyPublishers.ofString(form(all)));
+        }
+
+        private String header(Proof proof) {
+            String both = proof == Proof.PLAIN_HEADER
+                    ? config.clientId() + ":" + config.clientSecret()
+                    : encode(config.clientId()) + ":" + encode(config.clientSecret());
+            return "Basic " + Base64.getEncoder().encodeToString(both.getBytes(StandardCharsets.UTF_8));
+        }
+
+        /** As in addresses and forms. */
+        static String form(Map<String, String> fields) {
+            return fields.entrySet().stream()
+                    .sorted(Map.Entry.comparingByKey())
+                    .map(field -> field.getKey() + "=" + encode(field.getValue()))
+                    .collect(Collectors.joining("&"));
+        }
+
+        private static String encode(String text) {
+            return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("%7E", "~"); // secrets of Entra have it
+        }
+    }
+
+    /**
+     * The data of one sign-in, from the moment the browser is sent to the provider until it comes back. The browser
+     * keeps them, encrypted with a secret that all servers know.
+     *
+     * @param state must come back with the answer; otherwise the answer belongs to somebody else
+     * @param nonce must be in the token; otherwise the token belongs to another sign-in
+     * @param verifier proves to the provider that the same server side begins and ends the sign-in
+     */
+    record SignInState(String state, String nonce, String verifier, long untilMs) {
+        private static final int IV_BYTES = 12;
+        private static final int TAG_BITS = 128;
+        private static final int SECRET_BYTES = 32;
+
+        static SignInState make(SecureRandom random, long untilMs) {
+            return new SignInState(secret(random), secret(random), secret(random), untilMs);
+        }
+
+        private static String secret(SecureRandom random) {
+            byte[] bytes = new byte[SECRET_BYTES];
+            random.nextBytes(bytes);
+            return text(bytes);
+        }
+
+        private static String text(byte[] bytes) {
+            return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
+        }
+
+        /** A hash of the verifier. The provider gets it at the beginning, and the verifier at the end. */
+        String challenge() {
+            return text(Sha256.of(verifier));
+        }
+
+        String seal(String secret, SecureRandom random) {
+            byte[] iv = new byte[IV_BYTES];
+            random.nextBytes(iv);
+            byte[] plain = new JsonObject()
+                    .put("state", state)
+                    .put("nonce", nonce)
+                    .put("verifier", verifier)
+                    .put("untilMs", untilMs)
+                    .toBuffer()
+                    .getBytes();
+            try {
+                byte[] sealed = cipher(Cipher.ENCRYPT_MODE, secret, iv).doFinal(plain);
+                return text(ByteBuffer.allocate(iv.length + sealed.length)
+                        .put(iv)
+                        .put(sealed)
+                        .array());
+            } catch (GeneralSecurityException e) {
+                throw new IllegalStateException("every Java platform has AES-GCM", e);
+            }
+        }
+
+        /** Null if the text was not encrypted with this secret, or is too old. */
+        static @Nullable SignInState open(String sealed, String secret, long nowMs) {
+            try {
+                byte[] all = Base64.getUrlDecoder().decode(sealed);
+                byte[] iv = new byte[IV_BYTES];
+                if (all.length <= iv.length) {
+                    return null;
+                }
+                System.arraycopy(all, 0, iv, 0, iv.length);
+                byte[] plain = cipher(Cipher.DECRYPT_MODE, secret, iv).doFinal(all, iv.length, all.length - iv.length);
+                JsonObject json = new JsonObject(new String(plain, StandardCharsets.UTF_8));
+                SignInState opened = new SignInState(
+                        json.getString("state"),
+                        json.getString("nonce"),
+                        json.getString("verifier"),
+                        json.getLong("untilMs"));
+                return nowMs < opened.untilMs() ? opened : null;
+            } catch (GeneralSecurityException | IllegalArgumentException | DecodeException e) {
+                return null;
+            }
+        }
+
+        private static Cipher cipher(int mode, String secret, byte[] iv) throws GeneralSecurityException {
+            Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
+            cipher.init(
+                    mode,
+                    new SecretKeySpec(Sha256.of("latchkey sign-in " + secret), "AES"),
+                    new GCMParameterSpec(TAG_BITS, iv));
+            return cipher;
+        }
+    }
+}

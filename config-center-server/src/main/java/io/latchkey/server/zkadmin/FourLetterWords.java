@@ -1,0 +1,286 @@
+package io.latchkey.server.zkadmin;
+
+import io.latchkey.server.monitoring.MinAvgMax;
+import io.latchkey.server.monitoring.ServerMode;
+import io.latchkey.server.monitoring.ServerReport;
+import io.latchkey.zab.runtime.EngineStatus.Measurements;
+import io.latchkey.zab.tree.DataTree;
+import io.latchkey.zab.tree.Session;
+import io.latchkey.zab.tree.UnusedNodes;
+import io.vertx.core.Future;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * ZooKeeper's four-letter words, in the form that its monitoring tools read. Only those on the whitelist are answered;
+ * the others are known and refused.
+ */
+public final class FourLetterWords {
+    /** On the whitelist, this stands for all words. */
+    public static final String ALL = "*";
+
+    /**
+     * The version of ZooKeeper whose protocol is spoken. Monitoring tools parse all of it: number, comma,
+     * {@code built on}, date.
+     */
+    static final String VERSION = "3.9.5-latchkey, built on " + buildDate();
+
+    /** Our own: tells who knows the client port where the HTTP API is, as {@code http:8080}. Everybody may ask. */
+    public static final String HTTP = "http";
+
+    static final String NOT_SERVING = "This ZooKeeper instance is not currently serving requests";
+
+    /** Sets the trace mask to the eight bytes that follow it. */
+    private static final String SET_TRACE_MASK = "stmk";
+
+    private static final Set<String> KNOWN = Set.of(
+            "conf",
+            "cons",
+            "crst",
+            "dirs",
+            "dump",
+            "envi",
+            "gtmk",
+            "hash",
+            HTTP,
+            "isro",
+            "mntr",
+            "ruok",
+            "srst",
+            "srvr",
+            "stat",
+            SET_TRACE_MASK,
+            "wchc",
+            "wchp",
+            "wchs");
+
+    /** How many ephemerals are listed. That is enough to find a problem, and it takes only a moment. */
+    private static final int EPHEMERALS_MAX = 100_000;
+
+    private static final int SESSIONS_MAX = 100_000;
+
+    private final Set<String> whitelist;
+
+    /** @param whitelist words that may be answered; {@link #ALL} for every one */
+    public FourLetterWords(Set<String> whitelist) {
+        this.whitelist = Set.copyOf(whitelist);
+    }
+
+    /** @return null if the first four bytes of a connection are no such word */
+    public static @Nullable String word(int first) {
+        byte[] bytes = {(byte) (first >> 24), (byte) (first >> 16), (byte) (first >> 8), (byte) first};
+        String word = new String(bytes, StandardCharsets.ISO_8859_1);
+        return KNOWN.contains(word) ? word : null;
+    }
+
+    /** How many bytes behind the word are its argument, if the word is answered. */
+    public int argumentBytes(String word) {
+        return word.equals(SET_TRACE_MASK) && isAnswered(word) ? Long.BYTES : 0;
+    }
+
+    private boolean isAnswered(String word) {
+        return word.equals(HTTP) || whitelist.contains(word) || whitelist.contains(ALL);
+    }
+
+    /**
+     * @param word that {@link #word} has found
+     * @param argument that came behind it, if it takes one
+     * @return completed at once, or, if other servers or threads have to be asked, later on any thread
+     */
+    public Future<String> answer(String word, long argument, ServerReport report) {
+        if (!isAnswered(word)) {
+            return now(word + " is not executed because it is not in the whitelist.\n");
+        }
+        return switch (word) {
+            case HTTP -> now(report.settings().getOrDefault(HTTP, "none"));
+            case "ruok" -> now("imok");
+            case "envi" -> now(ProcessEnvironment.text(VERSION));
+            case "isro" -> now(readOnly(report));
+            case "gtmk" -> now(Long.toString(report.trace().get()));
+            case SET_TRACE_MASK -> {
+                report.trace().set(argument);
+                yield now(Long.toString(argument));
+            }
+            default ->
+                report.state().serving() || report.readOnlyMode() ? ofServing(word, report) : now(NOT_SERVING + "\n");
+        };
+    }
+
+    private static Future<String> ofServing(String word, ServerReport report) {
+        return switch (word) {
+            case "srvr" -> now(server(report, false));
+            case "stat" -> now(server(report, true));
+            case "mntr" -> Monitor.of(report).map(FourLetterWords::monitor);
+            case "conf" -> DirectorySizes.of(report).map(sizes -> settings(report, sizes));
+            case "cons" -> now(clients(report));
+            case "dirs" -> DirectorySizes.of(report).map(FourLetterWords::directories);
+            case "dump" -> {
+                DataTree tree = report.tree();
+                yield report.aside(() -> sessions(tree));
+            }
+            case "hash" -> now(digests(report));
+            case "wchs" -> now(watches(report.figures().watches()));
+            case "wchc" -> watches(report, false);
+            case "wchp" -> watches(report, true);
+            case "srst" -> report.resetFigures().map(done -> "Server stats reset.\n");
+            case "crst" -> report.resetClients().map(done -> "Connection stats reset.\n");
+            default -> throw new IllegalArgumentException(word);
+        };
+    }
+
+    private static Future<String> watches(ServerReport report, boolean byPath) {
+        return report.watches().compose(list -> report.aside(() -> list.text(byPath)));
+    }
+
+    private static Future<String> now(String text) {
+        return Future.succeededFuture(text);
+    }
+
+    private static String readOnly(ServerReport report) {
+        if (report.readOnlyMode()) {
+            return "ro";
+        } else if (!report.state().serving()) {
+            return "null";
+        }
+        return report.engine().disk().low() ? "ro" : "rw";
+    }
+
+    /** When this program was built, as ZooKeeper tells it. The build writes this into a file beside this class. */
+    private static String buildDate() {
+        try (InputStream file = FourLetterWords.class.getResourceAsStream("build-date.txt")) {
+            if (file == null) {
+                throw new IllegalStateException("build-date.txt is missing; build the project with Maven");
+            }
+            Instant built = Instant.parse(new String(file.readAllBytes(), StandardCharsets.US_ASCII).strip());
+            return DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm 'UTC'", Locale.ROOT)
+                    .format(built.atOffset(ZoneOffset.UTC));
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read build-date.txt", e);
+        }
+    }
+
+    private static String server(ServerReport report, boolean withClients) {
+        ServerReport.Figures figures = report.figures();
+        ServerReport.Packets packets = figures.packets();
+        MinAvgMax latency = packets.latencyMs();
+        DataTree tree = report.tree();
+        StringBuilder out = new StringBuilder(512);
+        line(out, "Zookeeper version: ", VERSION);
+        if (report.readOnlyMode()) {
+            out.append("READ-ONLY mode; serving only read-only clients\n");
+        }
+        if (withClients) {
+            out.append("Clients:\n");
+            report.clients().forEach(client -> line(out, "", client.line(true)));
+            out.append('\n');
+        }
+        line(out, "Latency min/avg/max: ", latency.min() + "/" + latency.average() + "/" + latency.max());
+        line(out, "Received: ", packets.received().count());
+        line(out, "Sent: ", packets.sent());
+        line(out, "Connections: ", figures.connections());
+        line(out, "Outstanding: ", figures.outstanding());
+        line(out, "Zxid: 0x", Long.toHexString(tree.zxid()));
+        String mode = new ServerMode(report).mode();
+        line(out, "Mode: ", mode);
+        line(out, "Node count: ", tree.nodeCount() - UnusedNodes.count(tree));
+        if (mode.equals("leader")) {
+            line(out, "Proposal sizes last/min/max: ", proposals(report.engine().proposalBytes()));
+        }
+        return out.toString();
+    }
+
+    /** Before the first proposal, all figures are -1, as with ZooKeeper. */
+    private static String proposals(Measurements bytes) {
+        return bytes.count() == 0 ? "-1/-1/-1" : bytes.last() + "/" + bytes.min() + "/" + bytes.max();
+    }
+
+    private static void line(StringBuilder out, String name, Object value) {
+        out.append(name).append(value).append('\n');
+    }
+
+    private static String monitor(Map<String, Object> values) {
+        StringBuilder out = new StringBuilder(2_048);
+        values.forEach((name, value) -> line(out, "zk_" + name + '\t', value));
+        return out.toString();
+    }
+
+    private static String settings(ServerReport report, DirectorySizes sizes) {
+        StringBuilder out = new StringBuilder(512);
+        report.settings().forEach((name, value) -> {
+            line(out, name + '=', value);
+            if (name.equals("dataDir")) {
+                line(out, "dataDirSize=", sizes.data());
+            } else if (name.equals("dataLogDir")) {
+                line(out, "dataLogSize=", sizes.log());
+            }
+        });
+        ServerMode standing = new ServerMode(report);
+        if (!standing.alone()) {
+            line(out, "peerType=", standing.observing() ? 1 : 0);
+            line(out, "membership: \n", report.membersText());
+        }
+        return out.toString();
+    }
+
+    private static String clients(ServerReport report) {
+        StringBuilder out = new StringBuilder(512);
+        report.clients().forEach(client -> line(out, "", client.line(false)));
+        return out.append('\n').toString();
+    }
+
+    private static String directories(DirectorySizes sizes) {
+        return "datadir_size: " + sizes.data() + "\nlogdir_size: " + sizes.log() + "\n";
+    }
+
+    private static String watches(ServerReport.Watches watches) {
+        return watches.watchers() + " connections watching " + watches.paths() + " paths\nTotal watches:"
+                + watches.ofNodes() + "\n";
+    }
+
+    private static String digests(ServerReport report) {
+        StringBuilder out = new StringBuilder();
+        report.digests().forEach((zxid, digest) -> line(out, Long.toHexString(zxid) + ": ", digest));
+        return out.toString();
+    }
+
+    /**
+     * Only the leader's engine knows the deadlines of sessions. So all servers list sessions in the way of
+     * ZooKeeper's followers.
+     */
+    private static String sessions(DataTree tree) {
+        List<Session> sessions = new ArrayList<>(tree.sessions());
+        sessions.sort(Comparator.comparingLong(Session::id));
+        StringBuilder out = new StringBuilder("SessionTracker dump:\n");
+        out.append("Global Sessions(").append(sessions.size()).append("):\n");
+        for (Session s : sessions.subList(0, Math.min(sessions.size(), SESSIONS_MAX))) {
+            line(out, "0x" + Long.toHexString(s.id()) + '\t', s.timeoutMs() + "ms");
+        }
+        sessions.removeIf(s -> tree.ephemeralCount(s.id()) == 0);
+        out.append("ephemeral nodes dump:\nSessions with Ephemerals (")
+                .append(sessions.size())
+                .append("):\n");
+        int left = EPHEMERALS_MAX;
+        for (Session s : sessions) {
+            if (left > 0) {
+                Collection<String> paths = tree.ephemerals(s.id());
+                line(out, "0x", Long.toHexString(s.id()) + ":");
+                paths.stream().limit(left).forEach(path -> line(out, "\t", path));
+                left -= Math.min(left, paths.size());
+            }
+        }
+        return out.append("Connections dump:\n").toString();
+    }
+}

@@ -1,0 +1,152 @@
+package io.latchkey.server.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.latchkey.zab.core.Zxid;
+import io.latchkey.zab.tree.Acl;
+import io.latchkey.zab.tree.CreateMode;
+import io.latchkey.zab.tree.DataTree;
+import io.latchkey.zab.tree.NewBeginning;
+import io.latchkey.zab.tree.Preparer;
+import io.latchkey.zab.tree.Request;
+import io.latchkey.zab.tree.Submission;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Files of backups, and the data directories that are made of them. */
+class BackupTest {
+    private static final BackupRestore.Options PLAIN = new BackupRestore.Options(null, false, false);
+    private static final BackupRestore.Options REPLACE = new BackupRestore.Options(null, true, false);
+
+    @TempDir
+    Path dir;
+
+    private Path file;
+    private long nowMs;
+
+    @BeforeEach
+    void save() throws IOException {
+        DataTree tree = DataTree.empty();
+        List<String> paths = List.of(
+                "/app",
+                "/latchkey/access",
+                "/latchkey/access/tokens",
+                "/latchkey/access/tokens/a",
+                "/latchkey/members");
+        for (int i = 0; i < paths.size(); i++) {
+            Request create = new Request.Create(paths.get(i), new byte[100], Acl.OPEN, CreateMode.PERSISTENT);
+            tree = new Preparer(List.of())
+                    .prepare(tree, Zxid.of(7, i + 1), 0, 0, 0, Submission.ofServer(create))
+                    .applied()
+                    .tree();
+        }
+        file = dir.resolve("a.backup");
+        try (OutputStream out = Files.newOutputStream(file)) {
+            Backup.write(tree, out);
+        }
+    }
+
+    private BackupRestore.Outcome restore(String to, BackupRestore.Options options) throws IOException {
+        return new BackupRestore(line -> {}, () -> nowMs).run(file, dir.resolve(to), dir.resolve(to), options);
+    }
+
+    /** Servers have users of their own; their directories are read by these alone. */
+    @Test
+    void what_root_restores_belongs_to_the_owner_of_the_directory() throws IOException {
+        Path home = Files.createDirectory(dir.resolve("home"));
+        assumeTrue(Files.getAttribute(home, "unix:uid").equals(0), "needs root");
+        Path theirs = Files.createDirectories(home.resolve("data/version-2"));
+        for (Path own : List.of(home, theirs.getParent())) {
+            Files.setAttribute(own, "unix:uid", 65_534);
+            Files.setAttribute(own, "unix:gid", 65_534);
+        }
+
+        restore("home/data", PLAIN);
+        restore("home/data", new BackupRestore.Options(1L << 20, true, false));
+        restore("home/new/data", PLAIN);
+
+        try (Stream<Path> all = Files.walk(home)) {
+            assertThat(all.filter(path -> !path.equals(theirs)))
+                    .hasSizeGreaterThan(12)
+                    .allSatisfy(path -> assertThat(
+                                    List.of(Files.getAttribute(path, "unix:uid"), Files.getAttribute(path, "unix:gid")))
+                            .containsOnly(65_534));
+        }
+        assertThat(Files.getAttribute(theirs, "unix:uid")).as("of ZooKeeper").isEqualTo(0);
+    }
+
+    @Test
+    void a_file_that_was_cut_off_or_changed_anywhere_is_refused() throws IOException {
+        byte[] whole = Files.readAllBytes(file);
+        for (int length : new int[] {0, 3, 15, 16, whole.length / 2, whole.length - 1}) {
+            Files.write(file, Arrays.copyOf(whole, length));
+            assertThatThrownBy(() -> restore("data", PLAIN))
+                    .as("%d bytes", length)
+                    .isInstanceOf(IOException.class)
+                    .hasMessageContaining("a.backup");
+        }
+        for (int at = 0; at < whole.length; at++) {
+            byte[] changed = whole.clone();
+            changed[at] ^= 4;
+            Files.write(file, changed);
+            assertThatThrownBy(() -> Backup.read(file)).as("byte %d", at).isInstanceOf(IOException.class);
+        }
+        assertThatThrownBy(() -> Backup.read(dir)).hasMessageContaining("specify a backup file");
+        assertThat(dir.resolve("data")).doesNotExist();
+    }
+
+    @Test
+    void every_server_gets_the_same_with_an_epoch_far_above() throws IOException {
+        BackupRestore.Outcome one = restore("one", PLAIN);
+        assertThat(one.epoch()).isEqualTo(7 + NewBeginning.EPOCHS_AHEAD);
+        assertThat(one.tokens()).isEqualTo(1);
+        nowMs = 60_000;
+        assertThat(restore("two", PLAIN)).isEqualTo(one);
+        List<DataSet> both = List.of(DataSet.read(dir.resolve("one"), null), DataSet.read(dir.resolve("two"), null));
+        assertThat(both)
+                .extracting(data -> data.journal().epochs().acceptedEpoch() - one.epoch())
+                .as("a later time, so that the leader's zxids never come again")
+                .containsExactly(0L, 240L);
+        assertThat(both).allSatisfy(data -> {
+            assertThat(data.files().problem()).isNull();
+            assertThat(data.journal().epochs().currentEpoch()).isEqualTo(one.epoch());
+            assertThat(data.journal().last()).isEqualTo(Zxid.of(one.epoch(), 1));
+        });
+        assertThat(both.get(0).snapshots().get(0).file())
+                .hasSameBinaryContentAs(both.get(1).snapshots().get(0).file());
+    }
+
+    @Test
+    @Tag("access-09")
+    void tokens_can_stay_dead() throws IOException {
+        assertThat(restore("data", new BackupRestore.Options(null, false, true)).tokens())
+                .isZero();
+    }
+
+    @Test
+    void data_is_replaced_only_if_wanted_and_then_kept() throws IOException {
+        Path data = dir.resolve("data");
+        restore("data", PLAIN);
+        assertThatThrownBy(() -> restore("data", PLAIN)).hasMessageContaining("--replace");
+        assertThatThrownBy(() -> restore("data", REPLACE))
+                .as("clients may have seen that epoch")
+                .hasMessageContaining("--epoch 196608");
+        assertThat(data.resolve("damaged-1")).doesNotExist();
+        BackupRestore.Outcome again = restore("data", new BackupRestore.Options(196_608L, true, false));
+        assertThat(again.aside()).isEqualTo(data.resolve("damaged-1"));
+        assertThat(DataSet.read(data.resolve("damaged-1"), null).journal().last())
+                .isEqualTo(Zxid.of(7 + NewBeginning.EPOCHS_AHEAD, 1));
+        assertThat(DataSet.read(data, null).journal().last()).isEqualTo(Zxid.of(196_608, 1));
+    }
+}

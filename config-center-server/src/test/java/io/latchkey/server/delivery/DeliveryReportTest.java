@@ -1,0 +1,237 @@
+package io.latchkey.server.delivery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.latchkey.protocol.DeliveryNote;
+import io.latchkey.server.delivery.DeliveryReport.Change;
+import io.latchkey.server.delivery.DeliveryReport.State;
+import io.latchkey.server.delivery.DeliveryReport.Wanted;
+import io.latchkey.server.delivery.DeliveryTable.Known;
+import io.latchkey.server.delivery.Receipt.Presence;
+import io.latchkey.server.delivery.Receipt.Refusal;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+class DeliveryReportTest {
+    private static final long CHANGED = 100;
+    private static final long CHANGED_MS = 5_000;
+
+    /**
+     * Only the folder db was changed; its key url has version 3, and client 7 has another value of it by gray release
+     * 2.
+     */
+    private static final Wanted WANTED = new Wanted() {
+        @Override
+        public Change lastFor(FollowingClient who) {
+            return who.prefix().equals("db") || who.prefix().isEmpty() ? new Change(CHANGED, CHANGED_MS) : Change.NONE;
+        }
+
+        @Override
+        public @Nullable Integer version(String key) {
+            if (!key.startsWith("db/")) {
+                return null;
+            }
+            return "db/url".equals(key) ? 3 : 1;
+        }
+
+        @Override
+        public Map<String, Integer> gray(FollowingClient who) {
+            return who.client() == 7 ? Map.of("db/url", 2) : Map.of();
+        }
+
+        /** Gray releases were changed after what client 8 has. */
+        @Override
+        public long grayZxid(Known known) {
+            return known.who().client() == 8 ? CHANGED + 10 : 0;
+        }
+    };
+
+    private static Known client(int id, String prefix, Presence presence, long zxid, Refusal... refused) {
+        return new Known(who(id, prefix, "i" + id), new Receipt(presence, 1, zxid, 0, List.of(refused)), 0);
+    }
+
+    private static FollowingClient who(int id, String prefix, String instance) {
+        return new FollowingClient(id, 0, "shop", prefix, "app", instance, "10.0.0.1", Map.of());
+    }
+
+    private static DeliveryReport.Client only(Known known) {
+        return DeliveryReport.of(List.of(known), WANTED).clients().get(0);
+    }
+
+    private static State of(Known known) {
+        return only(known).state();
+    }
+
+    @Test
+    void who_lacks_no_change_of_his_keys_is_up_to_date() {
+        assertThat(of(client(1, "db", Presence.CONNECTED, CHANGED))).isEqualTo(State.APPLIED);
+        assertThat(of(client(2, "db", Presence.CONNECTED, CHANGED - 1))).isEqualTo(State.PENDING);
+        assertThat(of(client(3, "web", Presence.CONNECTED, 5))).isEqualTo(State.APPLIED);
+        assertThat(of(client(4, "db", Presence.LOST, CHANGED))).isEqualTo(State.OFFLINE);
+    }
+
+    @Test
+    void a_refusal_counts_until_the_key_has_another_version() {
+        assertThat(of(client(1, "db", Presence.CONNECTED, CHANGED, new Refusal("db/url", 3, "no URL"))))
+                .isEqualTo(State.REFUSED);
+        assertThat(of(client(2, "db", Presence.CONNECTED, CHANGED, new Refusal("db/url", 2, "no URL"))))
+                .isEqualTo(State.APPLIED);
+        assertThat(of(client(3, "db", Presence.CONNECTED, CHANGED, new Refusal("web/url", 1, "no URL"))))
+                .as("of a key that nobody asks for")
+                .isEqualTo(State.APPLIED);
+    }
+
+    @Test
+    void who_needs_a_key_that_is_gone_refuses_its_deletion() {
+        Known known = client(1, "db", Presence.CONNECTED, CHANGED, new Refusal("db/url", Refusal.GONE, "is missing"));
+        assertThat(of(known)).isEqualTo(State.REFUSED);
+        assertThat(only(known).refused()).containsExactly(new Refusal("db/url", 3, "is missing"));
+    }
+
+    @Test
+    void the_worst_of_several_reasons_tells_the_state() {
+        Refusal overridden = new Refusal("db/url", 3, "overridden by the command line");
+        Refusal restart = new Refusal("db/pool", 1, "needs a restart: Pool is a record");
+        assertThat(of(client(1, "db", Presence.CONNECTED, CHANGED, overridden))).isEqualTo(State.OVERRIDDEN);
+        assertThat(of(client(1, "db", Presence.CONNECTED, CHANGED, overridden, restart)))
+                .isEqualTo(State.RESTART);
+        assertThat(of(client(1, "db", Presence.CONNECTED, CHANGED, restart, new Refusal("db/max", 1, "no Integer"))))
+                .isEqualTo(State.REFUSED);
+    }
+
+    private static Refusal note(DeliveryNote kind, int version) {
+        return new Refusal("db/url", DeliveryNote.mask(version), kind.encode("bean 'pool'"));
+    }
+
+    @Test
+    void an_unconfirmed_note_applies_to_its_version_and_ranks_below_every_failure() {
+        Refusal note = note(DeliveryNote.UNCONFIRMED, 3);
+        Known known = client(1, "db", Presence.CONNECTED, CHANGED, note);
+        assertThat(of(known)).isEqualTo(State.UNCONFIRMED);
+        assertThat(only(known).unconfirmed()).containsExactly(new Refusal("db/url", 3, "bean 'pool'"));
+        assertThat(only(known).refused()).isEmpty();
+        assertThat(of(client(1, "db", Presence.CONNECTED, CHANGED, note(DeliveryNote.UNCONFIRMED, Refusal.GONE))))
+                .isEqualTo(State.UNCONFIRMED);
+        assertThat(of(client(1, "db", Presence.CONNECTED, CHANGED, note(DeliveryNote.UNCONFIRMED, 2))))
+                .isEqualTo(State.APPLIED);
+        assertThat(of(client(7, "db", Presence.CONNECTED, CHANGED, note))).isEqualTo(State.GRAY);
+        assertThat(of(client(1, "db", Presence.CONNECTED, CHANGED, new Refusal("db/url", 3, "unconfirmed: x"))))
+                .as("a rejection whose reason merely looks like a note")
+                .isEqualTo(State.REFUSED);
+    }
+
+    @Test
+    void an_unread_note_leaves_the_change_applied() {
+        Known known = client(1, "db", Presence.CONNECTED, CHANGED, note(DeliveryNote.UNREAD, 3));
+        assertThat(of(known)).isEqualTo(State.APPLIED);
+        assertThat(only(known).unread()).hasSize(1);
+    }
+
+    @Test
+    void a_server_without_notes_never_matches_one_to_a_version() {
+        for (int version : new int[] {1, 3, Refusal.GONE, Refusal.versionByGray(2)}) {
+            assertThat(note(DeliveryNote.UNCONFIRMED, version).isOf(version)).isFalse();
+        }
+    }
+
+    @Test
+    void who_has_a_gray_value_does_not_have_the_published_one() {
+        Known known = client(7, "db", Presence.CONNECTED, CHANGED);
+        assertThat(of(known)).isEqualTo(State.GRAY);
+        assertThat(only(known).gray()).containsEntry("db/url", 2);
+        assertThat(of(client(7, "db", Presence.CONNECTED, CHANGED, new Refusal("db/url", -3, "no URL"))))
+                .as("it can't use the gray value")
+                .isEqualTo(State.REFUSED);
+        assertThat(of(client(7, "db", Presence.CONNECTED, CHANGED, new Refusal("db/url", -4, "no URL"))))
+                .as("it could not use that of another gray release")
+                .isEqualTo(State.GRAY);
+    }
+
+    @Test
+    void who_may_have_a_gray_value_that_is_over_is_pending() {
+        assertThat(of(client(8, "db", Presence.CONNECTED, CHANGED + 9))).isEqualTo(State.PENDING);
+        assertThat(of(client(8, "db", Presence.CONNECTED, CHANGED + 10))).isEqualTo(State.APPLIED);
+    }
+
+    @Test
+    void they_are_sorted_by_name_and_counted() {
+        DeliveryReport report = DeliveryReport.of(
+                List.of(client(2, "db", Presence.CONNECTED, 1), client(1, "db", Presence.CONNECTED, CHANGED)), WANTED);
+        assertThat(report.clients())
+                .extracting(each -> each.known().who().instance())
+                .containsExactly("i1", "i2");
+        assertThat(report.count(State.PENDING)).isEqualTo(1);
+    }
+
+    @Test
+    void since_tells_when_it_got_the_value() {
+        AtomicLong now = new AtomicLong(1_000);
+        DeliveryTable table = new DeliveryTable(now::get);
+        FollowingClient who = who(1, "db", "a");
+        table.joined(who, 1);
+        table.taken(who, 50, 10, List.of());
+        now.set(CHANGED_MS + 30);
+        table.taken(who, CHANGED, 10, List.of());
+        assertThat(only(table.of("shop").get(0)).sinceMs()).as("at once").isEqualTo(CHANGED_MS);
+        now.set(90_000);
+        table.taken(who, CHANGED + 1, 10, List.of(), true);
+        assertThat(only(table.of("shop").get(0)).sinceMs())
+                .as("it was frozen, and may have taken this change then too")
+                .isEqualTo(90_000);
+    }
+
+    @Test
+    void a_successor_ends_what_its_predecessor_has_left() {
+        AtomicLong now = new AtomicLong();
+        DeliveryTable table = new DeliveryTable(now::incrementAndGet);
+        FollowingClient killed = who(1, "db", "shop-1");
+        FollowingClient other = who(2, "db", "shop-2");
+        table.joined(killed, 1);
+        table.joined(other, 2);
+        table.gone(killed, false);
+        table.gone(other, false);
+        assertThat(table.of("shop")).hasSize(2);
+        FollowingClient successor = who(3, "db", "shop-1");
+        table.joined(successor, 3);
+        table.gone(successor, false);
+        assertThat(table.of("shop")).as("of two that were lost, the last").hasSize(2);
+        table.joined(successor, 4);
+        assertThat(table.of("shop")).extracting(each -> each.who().client()).containsExactlyInAnyOrder(2L, 3L);
+        table.gone(successor, true);
+        assertThat(table.of("shop"))
+                .as("nor does he come back when his successor has left")
+                .extracting(each -> each.who().client())
+                .containsExactly(2L);
+    }
+
+    @Test
+    void who_has_left_is_not_shown_again_by_a_server_that_had_lost_him() {
+        AtomicLong now = new AtomicLong(1_000);
+        DeliveryTable table = new DeliveryTable(now::get);
+        FollowingClient who = who(1, "db", "a");
+        table.heard(2, who, new Receipt(Presence.LOST, now.get(), CHANGED, 0, List.of()));
+        now.addAndGet(5);
+        table.joined(who, 1);
+        table.gone(who, true);
+        for (long passed = 0; passed <= DeliveryTable.LOST_MS; passed += 5_000) {
+            now.addAndGet(5_000);
+            table.tidy();
+            assertThat(table.of("shop")).isEmpty();
+        }
+    }
+
+    @Test
+    void who_is_told_other_values_has_nothing_until_he_says_so() {
+        DeliveryTable table = new DeliveryTable(() -> 1_000);
+        FollowingClient who = who(1, "db", "a");
+        table.joined(who, 1);
+        table.taken(who, CHANGED, 10, List.of());
+        table.owes(who);
+        assertThat(of(table.of("shop").get(0))).isEqualTo(State.PENDING);
+        table.taken(who, CHANGED + 7, 10, List.of());
+        assertThat(of(table.of("shop").get(0))).isEqualTo(State.APPLIED);
+    }
+}

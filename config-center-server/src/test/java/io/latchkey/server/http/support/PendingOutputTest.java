@@ -1,0 +1,48 @@
+package io.latchkey.server.http.support;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.latchkey.server.common.MemoryBudget;
+import io.latchkey.server.common.MemoryLedger;
+import io.vertx.core.buffer.Buffer;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class PendingOutputTest {
+    private static final int MB = 1 << 20;
+
+    /** Has 4 MB for responses. */
+    private final MemoryLedger ledger = new MemoryLedger(new MemoryBudget(64 * MB));
+
+    private final PendingOutput output = new PendingOutput(ledger);
+
+    private static Buffer megabyte(char content) {
+        return Buffer.buffer(String.valueOf(content).repeat(MB));
+    }
+
+    @Test
+    void equal_payloads_are_stored_and_charged_once() {
+        List<PendingOutput.Payload> references = new ArrayList<>();
+        for (int i = 0; i < 20; i++) {
+            references.add(output.retain(megabyte('a'), false));
+        }
+
+        assertThat(references).containsOnly(references.get(0));
+        assertThat(ledger.responses.used()).isEqualTo(MB);
+        references.forEach(output::release);
+        assertThat(ledger.responses.used()).isZero();
+    }
+
+    @Test
+    void at_the_limit_only_shared_and_urgent_payloads_are_accepted() {
+        for (char content = 'a'; content <= 'd'; content++) {
+            assertThat(output.retain(megabyte(content), false)).isNotNull();
+        }
+
+        assertThat(output.retain(megabyte('e'), false)).isNull();
+        assertThat(output.retain(megabyte('a'), false)).isNotNull();
+        assertThat(output.retain(megabyte('e'), true)).isNotNull();
+        assertThat(ledger.responses.rejections()).isEqualTo(1);
+    }
+}

@@ -1,0 +1,63 @@
+package io.latchkey.server.membership;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.latchkey.server.monitoring.ServerStatus;
+import io.latchkey.zab.core.QuorumConfig;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class FeatureLevelsTest {
+    private static final QuorumConfig THREE = QuorumConfig.majorityOf(1, 2, 3);
+
+    private final FeatureLevels features = new FeatureLevels(1);
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "0 | \"epoch\": 1",
+                "1 | \"users\": true",
+                "2 | \"users\": true, \"dataBytesMax\": 1000",
+                "7 | \"users\": true, \"dataBytesMax\": 1000, \"featureLevel\": 7"
+            })
+    void the_status_of_every_release_yields_its_level(int level, String fields) {
+        byte[] status = ("{\"role\": \"FOLLOWING\", " + fields + "}").getBytes(UTF_8);
+        assertThat(ServerStatus.decode(status).featureLevel()).isEqualTo(level);
+    }
+
+    @Test
+    void the_level_follows_the_lowest_member_up_and_down() {
+        features.reported().put(2, Feature.SUPPORTED_LEVEL + 1);
+        assertThat(features.level(THREE)).as("server 3 is unknown").isZero();
+
+        features.reported().put(3, 1);
+        assertThat(features.supports(Feature.USERS, THREE)).isTrue();
+        assertThat(features.whyUnsupported(Feature.REVIEWS, THREE))
+                .contains("level 2")
+                .endsWith("server 3");
+        assertThat(features.level(QuorumConfig.majorityOf(1, 2))).isEqualTo(Feature.SUPPORTED_LEVEL);
+
+        features.reported().put(3, Feature.SUPPORTED_LEVEL);
+        assertThat(features.whyUnsupported(Feature.UNDO_RETENTION, THREE)).isNull();
+
+        features.reported().put(3, 2);
+        assertThat(features.supports(Feature.UNDO_RETENTION, THREE)).isFalse();
+    }
+
+    @Test
+    void a_member_that_is_down_keeps_its_level_across_a_restart(@TempDir Path dir) {
+        MemberValuesFile.attach(dir.resolve("levels"), features.reported(), Runnable::run);
+        features.reported().put(2, 2);
+        features.reported().put(3, 3);
+
+        FeatureLevels restarted = new FeatureLevels(1);
+        MemberValuesFile.attach(dir.resolve("levels"), restarted.reported(), Runnable::run);
+
+        assertThat(restarted.level(THREE)).isEqualTo(2);
+    }
+}

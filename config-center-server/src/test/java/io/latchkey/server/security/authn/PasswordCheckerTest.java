@@ -1,0 +1,93 @@
+package io.latchkey.server.security.authn;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.latchkey.server.security.authn.PasswordChecker.Outcome;
+import io.latchkey.server.security.authz.AccessRights;
+import io.latchkey.server.security.authz.PasswordHash;
+import io.latchkey.server.security.authz.User;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.WorkerExecutor;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CountDownLatch;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Thousands of clients connect again at the same moment, and each sends its password. */
+class PasswordCheckerTest {
+    private static final int CLIENTS = 5_000;
+    private static final int WAITING_MAX = 200;
+    private static final String PASSWORD = "correct horse";
+
+    private final CountDownLatch free = new CountDownLatch(1);
+    private final Vertx vertx = Vertx.vertx();
+    private final PasswordChecker checker = new PasswordChecker(vertx, 1_000);
+    private final User billing = new User(
+            "billing", PasswordHash.make(PASSWORD, 1_000, new SecureRandom()), null, List.of("service"), false);
+
+    @AfterEach
+    void stop() {
+        free.countDown();
+        vertx.close().toCompletionStage().toCompletableFuture().join();
+    }
+
+    private Future<Outcome> check(User user, int client) {
+        AccessRights rights = new AccessRights(Map.of(user.name(), user), Map.of(), Map.of());
+        return checker.check(user.name(), rights, PASSWORD, "10.0.0." + client % 250, "client port", 0);
+    }
+
+    /** What is complete at once was decided on the caller's thread, which is an event loop, and without a hash. */
+    @Test
+    @Tag("access-36")
+    void who_was_let_in_before_is_let_in_at_once_and_no_more_wait_than_can_be_served() {
+        assertThat(check(billing, 0).toCompletionStage().toCompletableFuture().join())
+                .isEqualTo(Outcome.RIGHT);
+        occupyThreads();
+        assertThat(IntStream.range(0, CLIENTS).mapToObj(client -> check(billing, client)))
+                .allMatch(done -> done.isComplete() && done.result() == Outcome.RIGHT);
+
+        User other = new User("other", billing.password(), null, List.of("service"), false);
+        List<Future<Outcome>> unknown = IntStream.range(0, CLIENTS)
+                .mapToObj(client -> check(other, client))
+                .toList();
+        assertThat(unknown.stream().filter(done -> !done.isComplete())).hasSize(WAITING_MAX);
+        free.countDown();
+        unknown.forEach(done -> done.toCompletionStage().toCompletableFuture().join());
+        assertThat(unknown.stream().map(Future::result)).containsOnly(Outcome.RIGHT, Outcome.BUSY);
+    }
+
+    /** Otherwise the time that an answer takes would tell which users there are. */
+    @Test
+    @Tag("access-10")
+    void whoever_is_refused_was_checked_against_a_hash() {
+        occupyThreads();
+        User disabled = new User("disabled", billing.password(), null, List.of("service"), true);
+        AccessRights rights = new AccessRights(Map.of("disabled", disabled, "billing", billing), Map.of(), Map.of());
+        List<Future<Outcome>> refused = List.of(
+                checker.check("unknown", rights, PASSWORD, "10.0.0.1", "http", 0),
+                checker.check("disabled", rights, PASSWORD, "10.0.0.2", "http", 0),
+                checker.check("billing", rights, "wrong horse", "10.0.0.3", "http", 0));
+        assertThat(refused).as("they wait for a thread that hashes").noneMatch(Future::isComplete);
+        free.countDown();
+        refused.forEach(done -> done.toCompletionStage().toCompletableFuture().join());
+        assertThat(refused).extracting(Future::result).containsOnly(Outcome.WRONG);
+    }
+
+    /** Executors of one name share their threads. */
+    private void occupyThreads() {
+        WorkerExecutor same = vertx.createSharedWorkerExecutor("passwords", 2);
+        for (int i = 0; i < 2; i++) {
+            var unused = same.executeBlocking(
+                    () -> {
+                        free.await();
+                        return "done";
+                    },
+                    false);
+        }
+    }
+}

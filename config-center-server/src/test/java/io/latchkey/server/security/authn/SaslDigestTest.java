@@ -1,0 +1,101 @@
+package io.latchkey.server.security.authn;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.latchkey.server.security.authn.SaslDigest.Signed;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.util.HexFormat;
+import java.util.Map;
+import javax.security.auth.callback.Callback;
+import javax.security.auth.callback.NameCallback;
+import javax.security.auth.callback.PasswordCallback;
+import javax.security.sasl.RealmCallback;
+import javax.security.sasl.Sasl;
+import javax.security.sasl.SaslClient;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The server's side against Java's own client, and against one that writes UTF-8 and does not say so, like kazoo's. */
+class SaslDigestTest {
+    private final SaslDigest server = new SaslDigest("a-nonce");
+
+    private static SaslClient java(String user, String password) throws Exception {
+        return Sasl.createSaslClient(
+                new String[] {"DIGEST-MD5"}, user, "zookeeper", "zk-sasl-md5", Map.of(), callbacks -> {
+                    for (Callback each : callbacks) {
+                        if (each instanceof NameCallback name) {
+                            name.setName(user);
+                        } else if (each instanceof PasswordCallback secret) {
+                            secret.setPassword(password.toCharArray());
+                        } else if (each instanceof RealmCallback realm) {
+                            realm.setText(realm.getDefaultText());
+                        }
+                    }
+                });
+    }
+
+    private static byte[] kazoo(String user, String password) throws Exception {
+        byte[] first = md5(user + ":zk-sasl-md5:" + password);
+        MessageDigest all = MessageDigest.getInstance("MD5");
+        all.update(first);
+        String key = hex(all.digest(":a-nonce:123".getBytes(StandardCharsets.UTF_8)));
+        String uri = "zookeeper/zk-sasl-md5";
+        String response = hex(md5(key + ":a-nonce:00000001:123:auth:" + hex(md5("AUTHENTICATE:" + uri))));
+        return ("qop=auth,realm=\"zk-sasl-md5\",username=\"" + user + "\",nonce=\"a-nonce\",cnonce=\"123\",nc=00000001,"
+                        + "digest-uri=\"" + uri + "\",response=" + response)
+                .getBytes(StandardCharsets.UTF_8);
+    }
+
+    @Test
+    void a_response_above_the_protocol_limit_is_not_parsed() {
+        String user = "username=\"ann\",";
+
+        assertThat(SaslDigest.user((user + "x".repeat(4_000)).getBytes(StandardCharsets.UTF_8)))
+                .isEqualTo("ann");
+        assertThat(SaslDigest.user((user + "x".repeat(900_000)).getBytes(StandardCharsets.UTF_8)))
+                .isEmpty();
+    }
+
+    private static byte[] md5(String text) throws Exception {
+        return MessageDigest.getInstance("MD5").digest(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private static String hex(byte[] bytes) {
+        return HexFormat.of().formatHex(bytes);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "ann, correct horse",
+        "ann, pa\u00dfw\u00f6rter",
+        "j\u00f6rg, pa\u00dfw\u00f6rter",
+        "j\u00f6rg, \u5bc6\u7801\u5bc6\u7801",
+        "\u5c0f\u660e, pa\u00dfw\u00f6rter",
+        "ann, 5 \u20ac f\u00fcr alle"
+    })
+    void a_right_password_is_right_in_any_letters(String user, String password) throws Exception {
+        String secret = SaslDigest.secret(user, password);
+        SaslClient client = java(user, password);
+        Signed signed = server.check(client.evaluateChallenge(server.challenge()), name -> secret);
+        assertThat(signed).isNotNull();
+        assertThat(signed.user()).isEqualTo(user);
+        client.evaluateChallenge(signed.proof());
+        assertThat(client.isComplete()).isTrue();
+
+        assertThat(server.check(kazoo(user, password), name -> secret)).isNotNull();
+        assertThat(server.check(kazoo(user, password + "x"), name -> secret)).isNull();
+        assertThat(server.check(java(user, "x").evaluateChallenge(server.challenge()), name -> secret))
+                .isNull();
+    }
+
+    /** As earlier releases have stored it: of UTF-8 alone. */
+    @ParameterizedTest
+    @CsvSource({"ann, correct horse", "j\u00f6rg, pa\u00dfw\u00f6rter"})
+    void a_secret_of_an_earlier_release_is_as_good_as_it_was(String user, String password) throws Exception {
+        String old = SaslDigest.secret(user, password).split(" ")[0];
+        assertThat(old).hasSize(24);
+        assertThat(server.check(kazoo(user, password), name -> old)).isNotNull();
+    }
+}

@@ -1,0 +1,133 @@
+package io.latchkey.server.security.authz;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.latchkey.server.security.authz.ReadScope.Sight;
+import io.latchkey.server.security.authz.ReadScope.VerbScope;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** What is worked out once for many reads and writes is what the rules say of each. */
+class ReadScopeTest {
+    private static final int CASES = 10_000;
+    private static final int READS = 5;
+    private static final Identity ANN = Identity.user("ann");
+    private static final List<String> LEVELS = List.of(
+            "config",
+            "locks",
+            "latchkey",
+            "history",
+            "deleted",
+            "forced-releases",
+            "elections",
+            "orders",
+            "orders2",
+            "db");
+    /** Reads are looked at more closely, so they are allowed more often. */
+    private static final List<String> VERBS = List.of("read ", "read ", "read ", "write ", "write ", "lock ");
+
+    private static final List<String> SCOPES = List.of(
+            "config:",
+            "lock:",
+            "path:/",
+            "orders",
+            "orders/db",
+            "orders/d*",
+            "ord*",
+            "lock:orders/db",
+            "path:/orders",
+            "path:/latchkey",
+            "path:/config/orders2",
+            "path:/db/orders/db");
+
+    private final Random random = new Random(19);
+
+    @Test
+    @Tag("access-29")
+    void it_says_the_same_as_the_rules() {
+        int allowed = 0;
+        for (int i = 0; i < CASES / READS; i++) {
+            List<Rule> own = some();
+            List<Rule> everybodys = some();
+            AccessRights rights = rights(own, everybodys);
+            ReadScope scope = rights.readByClient(ANN);
+            ReadScope byHttp = rights.readBy(ANN);
+            for (int read = 0; read < READS; read++) {
+                String path = path();
+                Sight expected = expected(rights, path);
+                if (expected != Sight.NOTHING || !ReadScope.isAboveAll(path)) { // above all there is always a way
+                    assertThat(scope.of(path))
+                            .as("%s, %s: %s", own, everybodys, path)
+                            .isEqualTo(expected);
+                }
+                assertThat(rights.decide(ANN, Verb.READ, Target.path(path)).allowed())
+                        .as("what explain says of %s: %s", own, path)
+                        .isEqualTo(byHttp.of(path) == Sight.ALL);
+                allowed += expected == Sight.ALL ? 1 : 0;
+            }
+        }
+        assertThat(allowed).as("both happen often").isBetween(CASES / 10, CASES - CASES / 10);
+    }
+
+    @Test
+    void of_writes_it_says_the_same_as_the_rules_too() {
+        int allowed = 0;
+        for (int i = 0; i < CASES / READS; i++) {
+            List<Rule> own = some();
+            List<Rule> everybodys = some();
+            AccessRights rights = rights(own, everybodys);
+            VerbScope scope = rights.writtenByClient(ANN);
+            for (int write = 0; write < READS; write++) {
+                String path = path();
+                Target target = Target.path(path);
+                Verb verb = Verb.toWrite(target);
+                boolean expected = rights.allowsClient(ANN, verb, target);
+                boolean reaches = rights.reachesForClient(ANN, verb, target);
+                assertThat(scope.of(path))
+                        .as("%s, %s: %s", own, everybodys, path)
+                        .isEqualTo(expected ? Sight.ALL : reaches ? Sight.WAY : Sight.NOTHING);
+                allowed += expected ? 1 : 0;
+            }
+        }
+        assertThat(allowed).as("both happen often").isBetween(CASES / 20, CASES - CASES / 10);
+    }
+
+    private static AccessRights rights(List<Rule> own, List<Rule> everybodys) {
+        return new AccessRights(
+                Map.of("ann", new User("ann", "hash", null, List.of("own"), false)),
+                Map.of("own", new Role("own", own), Role.ANONYMOUS, new Role(Role.ANONYMOUS, everybodys)),
+                Map.of());
+    }
+
+    private static Sight expected(AccessRights rights, String path) {
+        if (rights.allowsClient(ANN, Verb.READ, Target.path(path))) {
+            return Sight.ALL;
+        }
+        return rights.reachesForClient(ANN, Verb.READ, Target.path(path)) && !Target.leadsNowhere(path)
+                ? Sight.WAY
+                : Sight.NOTHING;
+    }
+
+    private List<Rule> some() {
+        List<Rule> rules = new ArrayList<>();
+        for (int i = random.nextInt(4); i > 0; i--) {
+            rules.add(Rule.parse(
+                    random.nextInt(10) == 0
+                            ? "lock election:orders"
+                            : VERBS.get(random.nextInt(VERBS.size())) + SCOPES.get(random.nextInt(SCOPES.size()))));
+        }
+        return rules;
+    }
+
+    private String path() {
+        StringBuilder path = new StringBuilder();
+        for (int i = random.nextInt(5); i > 0; i--) {
+            path.append('/').append(LEVELS.get(random.nextInt(LEVELS.size())));
+        }
+        return path.isEmpty() ? "/" : path.toString();
+    }
+}

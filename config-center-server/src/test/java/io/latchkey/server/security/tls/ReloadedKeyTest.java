@@ -1,0 +1,93 @@
+package io.latchkey.server.security.tls;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.latchkey.certificates.ReloadedKey;
+import io.latchkey.certificates.StoreFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.security.KeyPairGenerator;
+import java.security.cert.X509Certificate;
+import java.util.Arrays;
+import java.util.Base64;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Certificates as people keep them, and as they replace them. */
+class ReloadedKeyTest {
+    @TempDir
+    private static Path dir;
+
+    private static String subject(ReloadedKey keys) {
+        String alias = keys.chooseEngineServerAlias("EC", null, null);
+        return keys.getCertificateChain(alias)[0].getSubjectX500Principal().getName();
+    }
+
+    @Test
+    @Tag("access-37")
+    void a_changed_file_is_read_again_and_one_that_is_no_good_changes_nothing() throws Exception {
+        TestCertificate one = TestCertificate.make(dir, "one", "ip:127.0.0.1");
+        TestCertificate two = TestCertificate.make(dir, "two", "ip:127.0.0.1");
+        Path shown = Files.copy(one.store(), dir.resolve("shown.p12"));
+        ReloadedKey keys = ReloadedKey.of(new StoreFile(shown, null, TestCertificate.PASSWORD));
+        assertThat(subject(keys)).isEqualTo("CN=one");
+        assertThat(keys.refresh()).as("nothing has changed").isFalse();
+
+        Files.writeString(shown, "half of a file");
+        assertThatThrownBy(keys::refresh).isInstanceOf(IOException.class).hasMessageContaining(shown.toString());
+        assertThat(subject(keys)).isEqualTo("CN=one");
+
+        Files.copy(two.store(), shown, StandardCopyOption.REPLACE_EXISTING);
+        assertThat(keys.refresh()).isTrue();
+        assertThat(subject(keys)).isEqualTo("CN=two");
+
+        Path trusted = Files.copy(one.certificate(), dir.resolve("trusted.crt"));
+        TrustedAuthorities trust = TrustedAuthorities.of(new StoreFile(trusted, null, null), null);
+        assertThat(trust.refresh()).isFalse();
+        Files.writeString(trusted, "nobody");
+        assertThatThrownBy(trust::refresh).isInstanceOf(IOException.class);
+        Files.copy(two.certificate(), trusted, StandardCopyOption.REPLACE_EXISTING);
+        assertThat(trust.refresh()).isTrue();
+        X509Certificate issuer = trust.getAcceptedIssuers()[0];
+        assertThat(UserName.COMMON_NAME.in(issuer)).containsExactly("two");
+        assertThat(UserName.DNS_NAME.in(issuer)).isEmpty();
+
+        assertThat(subject(ReloadedKey.of(one.inPem()))).isEqualTo("CN=one");
+        assertThatThrownBy(() -> ReloadedKey.of(new StoreFile(one.certificate(), two.key(), null)))
+                .hasMessageContaining("the private key does not match the first certificate");
+        assertThatThrownBy(() -> ReloadedKey.of(new StoreFile(one.certificate(), null, null)))
+                .hasMessageContaining("must contain a private key, but contains a certificate");
+        assertThatThrownBy(() -> ReloadedKey.of(new StoreFile(one.store(), null, "wrong")))
+                .hasMessageContaining("password");
+        Path none = dir.resolve("none.pem");
+        assertThatThrownBy(() -> ReloadedKey.of(new StoreFile(one.certificate(), none, null)))
+                .hasMessage("cannot read " + none + ": file not found");
+        Path words = Files.writeString(dir.resolve("words.pem"), "no certificate");
+        assertThatThrownBy(() -> ReloadedKey.of(new StoreFile(words, null, null)))
+                .hasMessageStartingWith("cannot read certificates or a key from " + words)
+                .hasMessageNotContaining("null");
+    }
+
+    /**
+     * As {@code openssl genrsa -traditional} writes them: PKCS#8 begins with 26 bytes that say so, and the rest is
+     * this.
+     */
+    @Test
+    void an_rsa_key_in_its_older_form_is_read() throws Exception {
+        KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
+        generator.initialize(2048);
+        byte[] pkcs8 = generator.generateKeyPair().getPrivate().getEncoded();
+        byte[] pkcs1 = Arrays.copyOfRange(pkcs8, 26, pkcs8.length);
+        String pem = "-----BEGIN RSA PRIVATE KEY-----\n"
+                + Base64.getMimeEncoder().encodeToString(pkcs1) + "\n-----END RSA PRIVATE KEY-----\n";
+        TestCertificate other = TestCertificate.make(dir, "three", "ip:127.0.0.1");
+        Path key = Files.writeString(dir.resolve("rsa.key"), pem);
+        assertThatThrownBy(() -> ReloadedKey.of(new StoreFile(other.certificate(), key, null)))
+                .as("read, and found to be of another certificate")
+                .hasMessageContaining("the private key does not match the first certificate");
+    }
+}

@@ -1,0 +1,101 @@
+package io.latchkey.compat.common;
+
+import io.latchkey.server.common.MemoryAccount;
+import io.latchkey.server.delivery.DeliveryTable;
+import io.latchkey.server.delivery.FollowingClient;
+import io.latchkey.server.delivery.SubscriptionCharge;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+
+/**
+ * Clients that follow by asking again and again. As long as they do, they are among those of whom {@code delivery}
+ * tells. Any thread.
+ */
+public final class PollingClients {
+    /** Longer than a client waits between two requests, also after a failed one. */
+    private static final long SILENT_NANOS_MAX = TimeUnit.SECONDS.toNanos(150);
+
+    private final DeliveryTable deliveries;
+    private final LongSupplier nanoClock;
+    private final MemoryAccount account;
+    private final Map<Id, Heard> heard = new ConcurrentHashMap<>();
+
+    private record Id(long client, String namespace) {}
+
+    private record Heard(FollowingClient who, SubscriptionCharge charge, long nanos) {
+        Heard at(long later) {
+            return new Heard(who, charge, later);
+        }
+    }
+
+    /**
+     * @param account is charged for each client; one that does not fit is served, but missing from the delivery report
+     * @param nanoClock as {@link System#nanoTime}
+     */
+    public PollingClients(DeliveryTable deliveries, MemoryAccount account, LongSupplier nanoClock) {
+        this.account = account;
+        this.deliveries = deliveries;
+        this.nanoClock = nanoClock;
+    }
+
+    /** It follows a namespace, and has everything up to that zxid. */
+    public void holds(FollowingClient who, long zxid) {
+        Id asking = new Id(who.client(), who.namespace());
+        if (who.problem() != null) {
+            return;
+        }
+        Heard now = heard.compute(asking, (id, before) -> {
+            if (before != null && before.who().equals(who)) {
+                return before.at(nanoClock.getAsLong());
+            } else if (before != null) {
+                before.charge().release();
+            }
+            SubscriptionCharge charge = new SubscriptionCharge(account, who);
+            // these records are optional, so they leave half of the account to watches
+            if (!account.hasRoom(account.limit() / 2) || !charge.tryCharge(List.of())) {
+                return null;
+            }
+            deliveries.joined(who, 0);
+            return new Heard(who, charge, nanoClock.getAsLong());
+        });
+        if (now != null) {
+            deliveries.taken(now.who(), zxid, 0, List.of());
+        }
+    }
+
+    /** It is still there, and says nothing of what it has. */
+    public void hears(FollowingClient who) {
+        heard.computeIfPresent(new Id(who.client(), who.namespace()), (id, before) -> before.at(nanoClock.getAsLong()));
+    }
+
+    /** It is still there, and has what it had: up to that zxid, if nobody knows of it any more. */
+    public void stays(FollowingClient who, long zxid) {
+        Id asking = new Id(who.client(), who.namespace());
+        if (heard.computeIfPresent(asking, (id, before) -> before.at(nanoClock.getAsLong())) == null) {
+            holds(who, zxid);
+        }
+    }
+
+    /** It says that it follows no more. One that shares its name is heard again soon. */
+    public void gone(FollowingClient who) {
+        Heard last = heard.remove(new Id(who.client(), who.namespace()));
+        if (last != null) {
+            last.charge().release();
+            deliveries.gone(last.who(), false);
+        }
+    }
+
+    /** Those that have not asked for long are lost. To be called now and then. */
+    void tidy() {
+        long now = nanoClock.getAsLong();
+        heard.forEach((id, last) -> {
+            if (now - last.nanos() > SILENT_NANOS_MAX && heard.remove(id, last)) {
+                last.charge().release();
+                deliveries.gone(last.who(), false);
+            }
+        });
+    }
+}

@@ -1,0 +1,83 @@
+package io.latchkey.compat.common;
+
+import io.latchkey.compat.common.KeyFile.MalformedFile;
+import java.util.Collection;
+import java.util.StringTokenizer;
+import org.jspecify.annotations.Nullable;
+
+/** Which profiles a document is for, as in {@code prod & !eu}, by Spring's rules. */
+final class ProfileExpression {
+    /** Each character may open a level. */
+    private static final int LENGTH_MAX = 1_000;
+
+    private final String expression;
+    private final StringTokenizer tokens;
+    private final Collection<String> active;
+    private @Nullable String next;
+
+    private ProfileExpression(String expression, Collection<String> active) {
+        this.expression = expression;
+        this.tokens = new StringTokenizer(expression, "()&|!", true);
+        this.active = active;
+        advance();
+    }
+
+    /** @throws MalformedFile if it is no expression */
+    static boolean matches(String expression, Collection<String> active) throws MalformedFile {
+        if (expression.length() > LENGTH_MAX) {
+            throw new MalformedFile("a profile expression must not exceed " + LENGTH_MAX + " characters");
+        }
+        ProfileExpression all = new ProfileExpression(expression, active);
+        boolean matches = all.several();
+        if (all.next != null) {
+            throw all.malformed();
+        }
+        return matches;
+    }
+
+    private void advance() {
+        String token = "";
+        while (token.isEmpty() && tokens.hasMoreTokens()) {
+            token = tokens.nextToken().strip();
+        }
+        next = token.isEmpty() ? null : token;
+    }
+
+    /** Some with {@code &} between them, or some with {@code |}; both only with parentheses. */
+    private boolean several() throws MalformedFile {
+        boolean matches = one();
+        boolean and = "&".equals(next);
+        while ("&".equals(next) || "|".equals(next)) {
+            if (and != "&".equals(next)) {
+                throw malformed();
+            }
+            advance();
+            boolean more = one();
+            matches = and ? matches && more : matches || more;
+        }
+        return matches;
+    }
+
+    private boolean one() throws MalformedFile {
+        String token = next;
+        advance();
+        if ("!".equals(token)) {
+            return !one();
+        } else if ("(".equals(token)) {
+            boolean matches = several();
+            if (!")".equals(next)) {
+                throw malformed();
+            }
+            advance();
+            return matches;
+        } else if (token == null || "&|)".contains(token)) {
+            throw malformed();
+        }
+        return active.contains(token);
+    }
+
+    private MalformedFile malformed() {
+        return new MalformedFile(
+                "invalid profile expression '" + expression + "'; use a form such as prod & (eu | us)");
+    }
+}

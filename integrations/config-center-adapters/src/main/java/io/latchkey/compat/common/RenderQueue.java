@@ -1,0 +1,97 @@
+package io.latchkey.compat.common;
+
+import io.latchkey.server.common.MemoryAccount;
+import io.latchkey.server.http.support.HttpLoop;
+import io.latchkey.server.http.support.Problem;
+import io.latchkey.zab.tree.DataTree;
+import io.latchkey.zab.tree.NamespaceUse;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/**
+ * Renders responses that contain whole namespaces on worker threads, as many at a time as fit in memory. Unlike the HTTP
+ * API, the protocols of Spring and Apollo have no pagination. Loop only.
+ */
+final class RenderQueue {
+    /** The values exist as strings, in the encoder's buffers and as the response body. */
+    private static final int COPIES = 4;
+
+    private static final int KEY_BYTES = 100;
+    private static final int SMALL_BYTES = 256 << 10;
+    private static final int RETRY_MS = 20;
+
+    /** Clients have timed out by then, and rendering for them would only delay the others. */
+    private static final long WAIT_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
+
+    private record Task(long bytes, long queuedNanos, Promise<?> result, Supplier<Future<?>> start) {}
+
+    private final Vertx vertx;
+    private final HttpLoop loop;
+    private final MemoryAccount account;
+    private final Deque<Task> waiting = new ArrayDeque<>();
+    private boolean retrying;
+
+    RenderQueue(Vertx vertx, HttpLoop loop) {
+        this.vertx = vertx;
+        this.loop = loop;
+        this.account = loop.dependencies().ledger().rendering;
+    }
+
+    /** Runs work that reads all values of the namespaces. Fails with a {@link Problem} if it cannot fit in the heap. */
+    <T> Future<T> render(Collection<SeenNamespace> namespaces, Callable<T> work) {
+        long bytes = 0;
+        for (SeenNamespace namespace : namespaces) {
+            NamespaceUse use = namespace.tree().namespaceUse(namespace.name());
+            bytes += COPIES * (use.bytes() + KEY_BYTES * use.nodes());
+        }
+        if (bytes <= SMALL_BYTES) {
+            return vertx.executeBlocking(work, false);
+        }
+        DataTree tree = loop.view().tree();
+        long unusedByData = Math.max(0, loop.cluster().status().room().budget().data() - tree.memoryBytes());
+        if (bytes > 2 * account.limit() + unusedByData) {
+            account.rejected();
+            return Future.failedFuture(
+                    Problem.overloaded(
+                            "the namespaces of this application need about " + bytes / 1_000_000
+                                    + " MB of heap to be sent in one response, which is not available; split them, free memory, or increase the heap"));
+        }
+        Promise<T> result = Promise.promise();
+        waiting.add(new Task(
+                bytes,
+                System.nanoTime(),
+                result,
+                () -> vertx.executeBlocking(work, false).andThen(result)));
+        startNext();
+        return result.future();
+    }
+
+    private void startNext() {
+        while (!waiting.isEmpty() && System.nanoTime() - waiting.element().queuedNanos() > WAIT_NANOS_MAX) {
+            account.rejected();
+            waiting.remove().result().fail(Problem.overloaded("too many large responses are being built; retry later"));
+        }
+        while (!waiting.isEmpty() && (account.hasRoom(waiting.element().bytes()) || account.used() == 0)) {
+            Task task = waiting.remove();
+            account.charge(task.bytes());
+            task.start().get().onComplete(done -> {
+                account.release(task.bytes());
+                startNext();
+            });
+        }
+        if (!waiting.isEmpty() && !retrying) { // another loop may hold the memory
+            retrying = true;
+            vertx.setTimer(RETRY_MS, timer -> {
+                retrying = false;
+                startNext();
+            });
+        }
+    }
+}

@@ -1,0 +1,8 @@
+/**
+ * Adapters for the unmodified clients of other configuration centers. The server loads them as a service and enables
+ * the ones listed in {@code http.clientsOf}.
+ */
+@NullMarked
+package io.latchkey.compat;
+
+import org.jspecify.annotations.NullMarked;

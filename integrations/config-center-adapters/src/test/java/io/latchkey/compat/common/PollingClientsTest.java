@@ -1,0 +1,33 @@
+package io.latchkey.compat.common;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.latchkey.server.common.MemoryBudget;
+import io.latchkey.server.common.MemoryLedger;
+import io.latchkey.server.delivery.DeliveryTable;
+import io.latchkey.server.delivery.FollowingClient;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** Clients that give themselves new names with each request fill no memory. */
+class PollingClientsTest {
+    private static final int MOST = 50_000;
+
+    private final DeliveryTable deliveries = new DeliveryTable(() -> 1);
+    private final PollingClients polling =
+            new PollingClients(deliveries, new MemoryLedger(new MemoryBudget(128 << 20)).watches, () -> 1);
+
+    private static FollowingClient client(int number) {
+        return new FollowingClient(number, 0, "shop", "", "app-" + number, "one", "127.0.0.1", Map.of());
+    }
+
+    @Test
+    void beyond_a_limit_no_new_ones_are_remembered_and_those_before_go_on() {
+        for (int i = 0; i <= MOST; i++) {
+            polling.holds(client(i), 1);
+        }
+        assertThat(deliveries.of("shop")).hasSizeBetween(1_000, MOST / 2);
+        polling.holds(client(0), 7);
+        assertThat(deliveries.of("shop")).anyMatch(known -> known.receipt().zxid() == 7);
+    }
+}

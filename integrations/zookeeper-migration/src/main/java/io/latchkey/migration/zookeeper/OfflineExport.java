@@ -1,0 +1,261 @@
+package io.latchkey.migration.zookeeper;
+
+import io.latchkey.protocol.ZPath;
+import io.latchkey.server.backup.DataSet;
+import io.latchkey.server.backup.FolderOwner;
+import io.latchkey.server.backup.Progress;
+import io.latchkey.zab.platform.BusyFiles;
+import io.latchkey.zab.tree.Acl;
+import io.latchkey.zab.tree.DataTree;
+import io.latchkey.zab.tree.NodeKind;
+import io.latchkey.zab.tree.Session;
+import io.latchkey.zab.tree.TimeToLive;
+import io.latchkey.zab.tree.UnusedNodes;
+import io.latchkey.zab.tree.ZNode;
+import java.io.BufferedOutputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.zip.Adler32;
+import java.util.zip.CheckedOutputStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes a dataDir for ZooKeeper from the data of a Latchkey server that was stopped.
+ *
+ * @param progress is told how far the work is
+ */
+public record OfflineExport(Progress progress) {
+    private static final String FOLDER = "version-2";
+
+    /**
+     * The result of an export.
+     *
+     * @param mortal znodes with a time to live
+     */
+    public record Outcome(Path file, long zxid, int znodes, int sessions, int mortal) {}
+
+    /**
+     * Reads Latchkey's data and writes ZooKeeper's.
+     *
+     * @param logDir where the server's journal is; null if in {@code dataDir}
+     * @param to ZooKeeper's dataDir; made if it is missing
+     * @throws IOException with a message that says what is wrong and what to do
+     */
+    public Outcome run(Path dataDir, @Nullable Path logDir, Path to) throws IOException {
+        Path folder = to.resolve(FOLDER);
+        refuseIfUsed(folder);
+        DataTree tree = DataSet.read(dataDir, logDir).last(progress);
+        Path file = folder.resolve("snapshot." + Long.toHexString(tree.zxid()));
+        progress.tell("writing " + file);
+        FolderOwner owner = FolderOwner.of(folder);
+        Files.createDirectories(folder);
+        Path unfinished = folder.resolve("unfinished");
+        ZooKeeperSnapshotWriter writer = new ZooKeeperSnapshotWriter(tree, progress);
+        try (FileChannel channel = FileChannel.open(
+                unfinished,
+                StandardOpenOption.CREATE,
+                StandardOpenOption.TRUNCATE_EXISTING,
+                StandardOpenOption.WRITE)) {
+            writer.write(Channels.newOutputStream(channel));
+            channel.force(true);
+        }
+        owner.give(List.of(unfinished));
+        BusyFiles.move(unfinished, file);
+        return new Outcome(
+                file, tree.zxid(), writer.nodeCount(), tree.sessions().size(), writer.mortalCount());
+    }
+
+    private static void refuseIfUsed(Path folder) throws IOException {
+        if (!Files.isDirectory(folder)) {
+            return;
+        }
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(folder, "{snapshot,log}.*")) {
+            for (Path file : files) {
+                throw new IOException(file
+                        + " already exists, and ZooKeeper would mix it with the exported files. Specify another directory, or"
+                        + " move the existing one");
+            }
+        }
+    }
+
+    /**
+     * Writes a tree of ours as a snapshot of ZooKeeper, in the form that it has since version 3.0. One writer for each
+     * tree.
+     */
+    private static final class ZooKeeperSnapshotWriter {
+        private static final long DATABASE = -1;
+        private static final long TTL_KIND = 0xffL << 56;
+
+        /** Our own nodes, for which ZooKeeper has no use. */
+        private static final String OWN = "/latchkey";
+
+        /** Left out, since ZooKeeper writes the addresses of its own servers there. */
+        private static final String MEMBERS = "/zookeeper/config";
+
+        private static final byte[] NO_BYTES = {};
+
+        private final DataTree tree;
+        private final Progress progress;
+        private final Map<List<Acl>, Long> acls = new LinkedHashMap<>();
+        private int nodes;
+        private int mortal;
+
+        ZooKeeperSnapshotWriter(DataTree tree, Progress progress) {
+            this.tree = tree;
+            this.progress = progress;
+        }
+
+        /** How many nodes were written. */
+        int nodeCount() {
+            return nodes;
+        }
+
+        /** How many of these nodes have a time to live. */
+        int mortalCount() {
+            return mortal;
+        }
+
+        void write(OutputStream to) throws IOException {
+            FieldOutput out = new FieldOutput(to);
+            out.int32(ZooKeeperSnapshot.MAGIC);
+            out.int32(ZooKeeperSnapshot.VERSION);
+            out.int64(DATABASE);
+            out.int32(tree.sessions().size());
+            for (Session session : tree.sessions()) {
+                out.int64(session.id());
+                out.int32(session.timeoutMs());
+            }
+            acls.put(Acl.OPEN, ZooKeeperSnapshot.OPEN_ACL);
+            walk((path, node) -> acls.putIfAbsent(TimeToLive.without(node.acl()), (long) acls.size()));
+            out.int32(acls.size() - 1);
+            for (Map.Entry<List<Acl>, Long> acl : acls.entrySet()) {
+                if (acl.getValue() != ZooKeeperSnapshot.OPEN_ACL) {
+                    out.int64(acl.getValue());
+                    out.acl(acl.getKey());
+                }
+            }
+            walk((path, node) -> {
+                write(out, path, node);
+                progress.count("wrote", ++nodes);
+            });
+            out.string(ZooKeeperSnapshot.END);
+            out.int64(out.checksum());
+            out.string(ZooKeeperSnapshot.END);
+            out.flush();
+        }
+
+        private void write(FieldOutput out, String path, ZNode node) throws IOException {
+            long ttl = TimeToLive.of(node.acl());
+            mortal += ttl > 0 ? 1 : 0;
+            out.string(path.equals(ZPath.ROOT) ? "" : path);
+            out.buffer(path.equals(MEMBERS) ? NO_BYTES : node.data());
+            out.int64(Objects.requireNonNull(acls.get(TimeToLive.without(node.acl()))));
+            out.int64(node.czxid());
+            out.int64(node.mzxid());
+            out.int64(node.ctime());
+            out.int64(node.mtime());
+            out.int32(node.version());
+            out.int32((int) node.createCount());
+            out.int32(node.aversion());
+            out.int64(
+                    ttl > 0
+                            ? TTL_KIND | ttl
+                            : node.kind() == NodeKind.CONTAINER ? ZooKeeperNode.CONTAINER : node.owner());
+            out.int64(node.pzxid());
+        }
+
+        private interface Visitor {
+            void visit(String path, ZNode node) throws IOException;
+        }
+
+        private record PathAndNode(String path, ZNode node) {}
+
+        /** Visits parents before their children. */
+        private void walk(Visitor visitor) throws IOException {
+            Deque<PathAndNode> left = new ArrayDeque<>();
+            left.push(new PathAndNode(ZPath.ROOT, Objects.requireNonNull(tree.node(ZPath.ROOT))));
+            while (!left.isEmpty()) {
+                PathAndNode at = left.pop();
+                visitor.visit(at.path, at.node);
+                if (at.node.childCount() > 0) {
+                    ZNode once = at.node.passing();
+                    for (String name : new ArrayList<>(UnusedNodes.childNames(at.path, once))) {
+                        ZNode child = Objects.requireNonNull(once.child(name));
+                        String path = ZPath.child(at.path, name);
+                        if (!path.equals(OWN) && child.kind() != NodeKind.TOMBSTONE) {
+                            left.push(new PathAndNode(path, child));
+                        }
+                    }
+                }
+            }
+        }
+
+        /** Writes fields in the form of ZooKeeper's files, and computes the checksum of all that was written. */
+        private static final class FieldOutput {
+            private static final int BUFFER_BYTES = 1 << 16;
+
+            private final CheckedOutputStream summed;
+            private final DataOutputStream out;
+
+            FieldOutput(OutputStream out) {
+                this.summed = new CheckedOutputStream(out, new Adler32());
+                this.out = new DataOutputStream(new BufferedOutputStream(summed, BUFFER_BYTES));
+            }
+
+            void int32(int value) throws IOException {
+                out.writeInt(value);
+            }
+
+            void int64(long value) throws IOException {
+                out.writeLong(value);
+            }
+
+            void buffer(byte @Nullable [] bytes) throws IOException {
+                if (bytes == null) {
+                    out.writeInt(-1);
+                } else {
+                    out.writeInt(bytes.length);
+                    out.write(bytes);
+                }
+            }
+
+            void string(String text) throws IOException {
+                buffer(text.getBytes(StandardCharsets.UTF_8));
+            }
+
+            void acl(List<Acl> acl) throws IOException {
+                out.writeInt(acl.size());
+                for (Acl entry : acl) {
+                    out.writeInt(entry.perms());
+                    string(entry.id().scheme());
+                    string(entry.id().id());
+                }
+            }
+
+            /** Adler-32 of all that was written. */
+            long checksum() throws IOException {
+                out.flush();
+                return summed.getChecksum().getValue();
+            }
+
+            void flush() throws IOException {
+                out.flush();
+            }
+        }
+    }
+}

@@ -1,0 +1,341 @@
+package io.latchkey.migration.zookeeper;
+
+import io.latchkey.migration.zookeeper.FieldInput.DamagedFile;
+import io.latchkey.server.backup.ImportTarget;
+import io.latchkey.server.backup.Progress;
+import io.latchkey.server.common.WallClock;
+import io.latchkey.zab.core.Zxid;
+import io.latchkey.zab.tree.Acl;
+import io.latchkey.zab.tree.DataTree;
+import io.latchkey.zab.tree.NewBeginning;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.zip.Adler32;
+import org.jspecify.annotations.Nullable;
+
+/** Makes the data directory of a Latchkey server from the files of a ZooKeeper server. */
+public final class OfflineImport {
+    private final Progress progress;
+    private final List<String> notices = new ArrayList<>();
+
+    /** @param progress is told how far the work is */
+    public OfflineImport(Progress progress) {
+        this.progress = progress;
+    }
+
+    /**
+     * The result of an import.
+     *
+     * @param znodes the znodes of ZooKeeper, without those that Latchkey adds
+     * @param notices notices for people, in whole sentences
+     */
+    public record Outcome(long zxid, int znodes, int sessions, int ephemerals, List<String> notices) {}
+
+    /**
+     * Reads ZooKeeper's data and writes Latchkey's. It does not change ZooKeeper's files, and does not overwrite
+     * existing data.
+     *
+     * @param from ZooKeeper's dataDir, or the version-2 in it
+     * @param fromLogs its dataLogDir; may be the same
+     * @param to the data directory of the new server
+     * @param toLogs the directory for its journal; may be the same
+     * @throws IOException with a message that says what is wrong and what to do
+     */
+    public Outcome run(Path from, Path fromLogs, Path to, Path toLogs) throws IOException {
+        ImportTarget target = new ImportTarget(to, toLogs);
+        ZooKeeperFiles files = ZooKeeperFiles.in(from, fromLogs);
+        ZooKeeperTree found = replay(files);
+        int znodes = found.nodeCount();
+        DataTree tree = transfer(found);
+        progress.tell("writing " + to);
+        long epoch = Math.max(Math.max(files.epoch(), Zxid.epoch(tree.zxid())), 1);
+        long promised = NewBeginning.epoch(epoch + NewBeginning.EPOCHS_AHEAD, WallClock.nowMs());
+        target.write(NewBeginning.of(tree), epoch, promised); // another Latchkey may have been here before
+        return new Outcome(tree.zxid(), znodes, tree.sessions().size(), tree.ephemeralCount(), List.copyOf(notices));
+    }
+
+    /** Reads the tree, and writes nothing. */
+    DataTree read(Path from, Path fromLogs) throws IOException {
+        return transfer(replay(ZooKeeperFiles.in(from, fromLogs)));
+    }
+
+    private DataTree transfer(ZooKeeperTree found) throws IOException {
+        TreeTransfer transfer = new TreeTransfer(found, progress);
+        // a tree without any transaction would have no place in a history, so it gets the first zxid
+        DataTree tree = transfer.run(Math.max(found.zxid(), Zxid.of(0, 1)));
+        if (transfer.closedNodes() > 0) {
+            notices.add("the ACLs of " + transfer.closedNodes()
+                    + " znodes are missing from the files; only the superuser can access these znodes");
+        }
+        return tree;
+    }
+
+    /** The tree with which ZooKeeper would start. */
+    private ZooKeeperTree replay(ZooKeeperFiles files) throws IOException {
+        ZooKeeperTree tree = newestSound(files);
+        long snapshot = tree == null ? Zxid.NONE : tree.zxid();
+        ZooKeeperTree replayed = tree == null ? ZooKeeperTree.empty() : tree;
+        TxnReplay replay = new TxnReplay(replayed);
+        long last = snapshot;
+        int count = 0;
+        for (ZooKeeperFiles.Named log : logsAfter(files, snapshot)) {
+            progress.tell("replaying " + log.file());
+            try (InputStream stream = Files.newInputStream(log.file())) {
+                ZooKeeperLog txns = new ZooKeeperLog(log, new FieldInput(stream));
+                for (byte[] txn = txns.first(); txn != null; txn = txns.next()) {
+                    long zxid = TxnReplay.zxid(txn);
+                    if (zxid > snapshot) {
+                        checkFollows(zxid, last, tree == null, log);
+                        replay.apply(txn);
+                        last = zxid;
+                        count++;
+                    }
+                }
+            }
+        }
+        progress.tell(String.format("replayed %,d transactions, up to 0x%x", count, last));
+        checkComplete(files, replayed);
+        replayed.removeOrphans();
+        return replayed;
+    }
+
+    /** Checks that the logs go as far as the snapshot, and lets later transactions have greater zxids in any case. */
+    private void checkComplete(ZooKeeperFiles files, ZooKeeperTree tree) {
+        if (files.logs().isEmpty()) {
+            notices.add(
+                    "found a snapshot but no transaction log; if ZooKeeper stores its logs in a separate dataLogDir, all"
+                            + " changes after 0x" + Long.toHexString(tree.zxid()) + " are missing");
+        }
+        if (tree.newestChange() > tree.zxid()) {
+            notices.add("the snapshot contains changes up to 0x" + Long.toHexString(tree.newestChange())
+                    + ", but its name and the logs end at 0x" + Long.toHexString(tree.zxid())
+                    + "; a log is missing, or the file was renamed");
+            tree.seen(tree.newestChange());
+        }
+    }
+
+    private @Nullable ZooKeeperTree newestSound(ZooKeeperFiles files) throws IOException {
+        List<String> damaged = new ArrayList<>();
+        for (ZooKeeperFiles.Named snapshot : files.snapshots()) {
+            try {
+                progress.tell("reading " + snapshot.file());
+                ZooKeeperTree tree = ZooKeeperSnapshot.read(snapshot, progress);
+                notices.addAll(damaged);
+                return tree;
+            } catch (DamagedFile e) {
+                damaged.add("skipped " + snapshot.file() + ": " + e.getMessage());
+            }
+        }
+        if (!damaged.isEmpty()) {
+            throw new IOException("no readable snapshot found. " + String.join(". ", damaged)
+                    + ". Use the files of another ZooKeeper server");
+        }
+        return null;
+    }
+
+    /**
+     * The logs that may have transactions after the snapshot. The last log that begins at or before the snapshot is one
+     * of them.
+     */
+    private static List<ZooKeeperFiles.Named> logsAfter(ZooKeeperFiles files, long snapshot) {
+        List<ZooKeeperFiles.Named> logs = files.logs();
+        int first = 0;
+        while (first + 1 < logs.size() && logs.get(first + 1).zxid() <= snapshot + 1) {
+            first++;
+        }
+        return logs.subList(first, logs.size());
+    }
+
+    /** Checks that no log is missing, which ZooKeeper itself would not notice. */
+    private void checkFollows(long zxid, long last, boolean noSnapshot, ZooKeeperFiles.Named log) throws IOException {
+        boolean first = Zxid.epoch(zxid) <= 1 && Zxid.counter(zxid) <= 1;
+        if (noSnapshot && last == Zxid.NONE && !first) {
+            throw new IOException("no snapshot found, and the oldest log, " + log.file()
+                    + ", does not start with the first transaction; specify the dataDir too, or use the files of another"
+                    + " server");
+        }
+        boolean begins = Zxid.epoch(zxid) > Zxid.epoch(last) && Zxid.counter(zxid) <= 1;
+        if (zxid > last + 1 && !begins) {
+            notices.add("transactions between 0x" + Long.toHexString(last) + " and 0x" + Long.toHexString(zxid)
+                    + " are not in any log; if a log was deleted or is in a separate dataLogDir, changes are missing");
+        }
+    }
+
+    /**
+     * One log file: a head, then transactions, each with a checksum before it and a {@code B} behind it, then zeros,
+     * since ZooKeeper makes its files longer in advance.
+     */
+    private record ZooKeeperLog(ZooKeeperFiles.Named log, FieldInput in) {
+        private static final int MAGIC = 0x5a4b_4c47; // "ZKLG"
+        private static final int WHOLE = 'B';
+
+        /** The first transaction; null if there is none. */
+        byte @Nullable [] first() throws IOException {
+            try {
+                if (in.int32() != MAGIC) {
+                    throw new DamagedFile(log.file() + " is not a ZooKeeper transaction log");
+                }
+                in.int32(); // a version that nobody checks
+                in.int64(); // number of the database
+            } catch (EOFException e) {
+                return null; // ZooKeeper was stopped before it wrote anything
+            }
+            return next();
+        }
+
+        /**
+         * The next transaction; null at the end. The last one may be incomplete. Then it was never acknowledged to
+         * anybody, and is left out, as with ZooKeeper.
+         *
+         * @throws DamagedFile naming the file and the place
+         */
+        byte @Nullable [] next() throws IOException {
+            long start = in.position();
+            try {
+                long sum = in.int64();
+                byte[] txn = in.buffer();
+                if (txn == null || txn.length == 0 || in.int8() != WHOLE) {
+                    return null;
+                }
+                Adler32 actual = new Adler32();
+                actual.update(txn);
+                if (actual.getValue() != sum) {
+                    throw new DamagedFile(log.file() + " is corrupt at offset " + start
+                            + ": transaction checksum mismatch. ZooKeeper cannot load it either. Use the files of another"
+                            + " ZooKeeper server");
+                }
+                return txn;
+            } catch (EOFException e) {
+                return null;
+            }
+        }
+    }
+
+    /** Decodes the transactions of ZooKeeper's log and applies them again. */
+    private static final class TxnReplay {
+        private static final int CREATE = 1;
+        private static final int DELETE = 2;
+        private static final int SET_DATA = 5;
+        private static final int SET_ACL = 7;
+        private static final int CHECK = 13;
+        private static final int MULTI = 14;
+        private static final int CREATE_2 = 15;
+        private static final int RECONFIGURE = 16;
+        private static final int CREATE_CONTAINER = 19;
+        private static final int DELETE_CONTAINER = 20;
+        private static final int CREATE_TTL = 21;
+        private static final int OPEN_SESSION = -10;
+        private static final int CLOSE_SESSION = -11;
+        private static final int ERROR = -1;
+
+        private static final long TTL_KIND = 0xffL << 56;
+
+        private final ZooKeeperTree tree;
+        private final Map<List<Acl>, List<Acl>> acls = new HashMap<>();
+
+        TxnReplay(ZooKeeperTree tree) {
+            this.tree = tree;
+        }
+
+        /** The fields that all parts of a transaction share. */
+        private record Head(long session, long zxid, long timeMs) {}
+
+        /** The zxid of a transaction. */
+        static long zxid(byte[] txn) throws IOException {
+            FieldInput in = new FieldInput(txn);
+            in.int64();
+            in.int32();
+            return in.int64();
+        }
+
+        /** @throws DamagedFile if ZooKeeper 3.4 to 3.9 has no such transaction */
+        void apply(byte[] txn) throws IOException {
+            FieldInput in = new FieldInput(txn);
+            long session = in.int64();
+            in.int32(); // the number that the client gave to the request
+            Head head = new Head(session, in.int64(), in.int64());
+            int type = in.int32();
+            switch (type) {
+                case OPEN_SESSION -> tree.openSession(session, in.int32());
+                case CLOSE_SESSION -> tree.closeSession(session, paths(in), head.zxid);
+                case MULTI -> applyAll(head, in);
+                default -> applyOne(head, type, in);
+            }
+            tree.seen(head.zxid);
+        }
+
+        private void applyAll(Head head, FieldInput in) throws IOException {
+            int count = in.int32();
+            List<Integer> types = new ArrayList<>();
+            List<FieldInput> parts = new ArrayList<>();
+            for (int i = 0; i < count; i++) {
+                types.add(in.int32());
+                byte[] part = in.buffer();
+                parts.add(new FieldInput(part == null ? new byte[0] : part));
+            }
+            if (types.contains(ERROR)) {
+                return; // the whole transaction was refused
+            }
+            for (int i = 0; i < types.size(); i++) {
+                applyOne(head, types.get(i), parts.get(i));
+            }
+        }
+
+        private void applyOne(Head head, int type, FieldInput in) throws IOException {
+            switch (type) {
+                case CREATE, CREATE_2, CREATE_CONTAINER, CREATE_TTL -> create(head, type, in);
+                case DELETE, DELETE_CONTAINER -> tree.delete(in.string(), head.zxid);
+                case SET_DATA, RECONFIGURE ->
+                    tree.setData(in.string(), in.buffer(), in.int32(), head.zxid, head.timeMs);
+                case SET_ACL -> tree.setAcl(in.string(), acl(in), in.int32());
+                case CHECK, ERROR -> {
+                    // this kind changed nothing
+                }
+                default ->
+                    throw new DamagedFile("transaction 0x" + Long.toHexString(head.zxid) + " has type " + type
+                            + ", which ZooKeeper 3.4 to 3.9 do not define");
+            }
+        }
+
+        private void create(Head head, int type, FieldInput in) throws IOException {
+            String path = in.string();
+            byte[] data = in.buffer();
+            List<Acl> acl = acl(in);
+            boolean ephemeral = (type == CREATE || type == CREATE_2) && in.bool();
+            int parentCversion =
+                    in.left() < Integer.BYTES ? -1 : in.int32(); // versions before 3.4 don't write this field
+            long owner = type == CREATE_CONTAINER
+                    ? ZooKeeperNode.CONTAINER
+                    : type == CREATE_TTL ? TTL_KIND | in.int64() : ephemeral ? head.session : 0;
+            tree.create(path, ZooKeeperNode.created(data, acl, owner, head.zxid, head.timeMs), parentCversion);
+        }
+
+        /** Uses the same list for nodes with the same ACL, since many nodes have the same one. */
+        private List<Acl> acl(FieldInput in) throws IOException {
+            List<Acl> acl = in.acl();
+            List<Acl> known = acl.equals(Acl.OPEN) ? Acl.OPEN : acls.putIfAbsent(acl, acl);
+            return known == null ? acl : known;
+        }
+
+        /** Versions before 3.6 don't write these paths. In their place there may be a digest, which has no paths. */
+        private static List<String> paths(FieldInput in) throws IOException {
+            List<String> paths = new ArrayList<>();
+            int count = in.left() < Integer.BYTES ? 0 : in.int32();
+            for (int i = 0; i < count; i++) {
+                int length = in.left() < Integer.BYTES ? -1 : in.int32();
+                if (length <= 0 || length > in.left()) {
+                    return List.of();
+                }
+                paths.add(in.string(length));
+            }
+            return paths;
+        }
+    }
+}

@@ -1,0 +1,203 @@
+package io.latchkey.migration.zookeeper;
+
+import io.latchkey.migration.zookeeper.FieldInput.DamagedFile;
+import io.latchkey.server.backup.Progress;
+import io.latchkey.zab.tree.Acl;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.handler.codec.compression.DecompressionException;
+import io.netty.handler.codec.compression.Snappy;
+import java.io.BufferedInputStream;
+import java.io.DataInputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.ZipException;
+
+/**
+ * One snapshot file: a head, the sessions, the ACLs with numbers, the nodes with their paths, a checksum. Newer
+ * versions write a digest behind that, which is not needed.
+ */
+final class ZooKeeperSnapshot {
+    static final int MAGIC = 0x5a4b_534e; // "ZKSN"
+    static final int VERSION = 2;
+
+    /** Stands in place of the number of an ACL: everybody may do everything. */
+    static final long OPEN_ACL = -1;
+
+    /** Stands in place of the next node's path, and marks the end. */
+    static final String END = "/";
+
+    private final FieldInput in;
+    private final Progress progress;
+    private final Map<Long, List<Acl>> acls = new HashMap<>();
+
+    private ZooKeeperSnapshot(FieldInput in, Progress progress) {
+        this.in = in;
+        this.progress = progress;
+        acls.put(OPEN_ACL, Acl.OPEN);
+    }
+
+    /** @throws DamagedFile if the file is incomplete or damaged */
+    static ZooKeeperTree read(ZooKeeperFiles.Named snapshot, Progress progress) throws IOException {
+        try (InputStream stream = open(snapshot.file())) {
+            return new ZooKeeperSnapshot(new FieldInput(stream), progress).read(snapshot.zxid());
+        } catch (EOFException e) {
+            throw new DamagedFile(
+                    "the file is truncated; ZooKeeper stopped while writing it, or the copy is incomplete");
+        } catch (ZipException e) {
+            throw new DamagedFile("cannot decompress the file: " + e.getMessage());
+        }
+    }
+
+    private static InputStream open(Path file) throws IOException {
+        InputStream plain = new BufferedInputStream(Files.newInputStream(file), 1 << 16);
+        try {
+            String name = file.getFileName().toString();
+            return name.endsWith(".gz")
+                    ? new GZIPInputStream(plain, 1 << 16)
+                    : name.endsWith(".snappy") ? new SnappyInput(plain) : plain;
+        } catch (IOException e) {
+            plain.close();
+            throw e;
+        }
+    }
+
+    private ZooKeeperTree read(long zxid) throws IOException {
+        if (in.int32() != MAGIC) {
+            throw new DamagedFile("the file is not a ZooKeeper snapshot");
+        }
+        int version = in.int32();
+        if (version != VERSION) {
+            throw new DamagedFile(
+                    "unsupported snapshot format " + version + "; only format " + VERSION + " is supported");
+        }
+        in.int64(); // number of the database, always the same
+        Map<Long, Integer> sessions = new HashMap<>();
+        for (int left = in.int32(); left > 0; left--) {
+            sessions.put(in.int64(), in.int32());
+        }
+        for (int left = in.int32(); left > 0; left--) {
+            acls.put(in.int64(), in.acl());
+        }
+        ZooKeeperTree tree = readNodes(zxid);
+        sessions.forEach(tree::openSession);
+        long sum = in.checksum();
+        if (in.int64() != sum) {
+            throw new DamagedFile("checksum mismatch");
+        }
+        return tree;
+    }
+
+    private ZooKeeperTree readNodes(long zxid) throws IOException {
+        String path = in.string();
+        if (!path.isEmpty()) {
+            throw new DamagedFile("the first znode must be the root, but is " + path);
+        }
+        ZooKeeperTree tree = new ZooKeeperTree(readNode(), zxid);
+        for (path = in.string(); !path.equals(END); path = in.string()) {
+            if (path.isEmpty() || !tree.restore(path, readNode())) {
+                throw new DamagedFile("the parent of znode " + path + " is missing");
+            }
+            progress.count("read", tree.nodeCount());
+        }
+        return tree;
+    }
+
+    private ZooKeeperNode readNode() throws IOException {
+        byte[] data = in.buffer();
+        ZooKeeperNode node = new ZooKeeperNode(data, acls.get(in.int64()));
+        node.czxid = in.int64();
+        node.mzxid = in.int64();
+        node.ctime = in.int64();
+        node.mtime = in.int64();
+        node.version = in.int32();
+        node.cversion = in.int32();
+        node.aversion = in.int32();
+        node.owner = in.int64();
+        node.pzxid = in.int64();
+        return node;
+    }
+
+    /**
+     * Decompresses what the library snappy-java writes, which ZooKeeper uses: a head, then blocks with their lengths.
+     * This is not the framed format of Snappy itself.
+     */
+    private static final class SnappyInput extends InputStream {
+        private static final byte[] MAGIC = {(byte) 0x82, 'S', 'N', 'A', 'P', 'P', 'Y', 0};
+        private static final int VERSIONS_BYTES = 8;
+
+        /**
+         * The library makes blocks of 32 KiB, which are hardly longer when compressed. A much longer one is damaged.
+         */
+        private static final int BLOCK_BYTES_MAX = 64 << 20;
+
+        private final DataInputStream in;
+        private final Snappy snappy = new Snappy();
+        private final ByteBuf block = Unpooled.buffer();
+
+        /** @throws DamagedFile if it does not begin as such a file does */
+        SnappyInput(InputStream in) throws IOException {
+            this.in = new DataInputStream(in);
+            byte[] head = in.readNBytes(MAGIC.length + VERSIONS_BYTES);
+            if (head.length < MAGIC.length + VERSIONS_BYTES
+                    || !Arrays.equals(head, 0, MAGIC.length, MAGIC, 0, MAGIC.length)) {
+                throw new DamagedFile("the file name indicates Snappy compression, but the content is not Snappy");
+            }
+        }
+
+        @Override
+        public int read() throws IOException {
+            return fill() ? block.readUnsignedByte() : -1;
+        }
+
+        @Override
+        public int read(byte[] to, int offset, int length) throws IOException {
+            if (length == 0) {
+                return 0;
+            }
+            if (!fill()) {
+                return -1;
+            }
+            int count = Math.min(length, block.readableBytes());
+            block.readBytes(to, offset, count);
+            return count;
+        }
+
+        /** Reads the next block. False at the end. */
+        private boolean fill() throws IOException {
+            while (!block.isReadable()) {
+                int first = in.read();
+                if (first < 0) {
+                    return false;
+                }
+                int length = first << 24 | in.readUnsignedByte() << 16 | in.readUnsignedShort();
+                if (length < 0 || length > BLOCK_BYTES_MAX) {
+                    throw new DamagedFile("invalid compressed block length " + length);
+                }
+                byte[] packed = new byte[length];
+                in.readFully(packed);
+                block.clear();
+                snappy.reset();
+                try {
+                    snappy.decode(Unpooled.wrappedBuffer(packed), block);
+                } catch (DecompressionException | IndexOutOfBoundsException e) {
+                    throw new DamagedFile("cannot decompress a block: " + e.getMessage());
+                }
+            }
+            return true;
+        }
+
+        @Override
+        public void close() throws IOException {
+            in.close();
+        }
+    }
+}

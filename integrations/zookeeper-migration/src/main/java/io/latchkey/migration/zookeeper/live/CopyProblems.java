@@ -1,0 +1,65 @@
+package io.latchkey.migration.zookeeper.live;
+
+import io.latchkey.client.internal.session.Code;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/** Nodes that could not be copied, and what to do about it. */
+final class CopyProblems {
+    private static final int SHOWN_MAX = 10;
+
+    private final Map<String, Refusal> refusals = new LinkedHashMap<>();
+    private boolean told;
+
+    /** Who has refused what. */
+    record Refusal(Remote where, Code code) {
+        private String describe(String path) {
+            return where.name + " rejected " + path + " (" + code + ")";
+        }
+
+        private String advice() {
+            if (code == Code.NO_NODE) {
+                return ": the chroot path of the connect string does not exist; create it first";
+            }
+            return code != Code.NO_AUTH
+                    ? ""
+                    : where.provesName()
+                            ? ": the authenticated user is not the superuser; see --super-file"
+                            : ": denied by the ACL; authenticate as the superuser with --super-file";
+        }
+    }
+
+    void add(Remote where, String path, Code code) {
+        refusals.put(path, new Refusal(where, code));
+    }
+
+    boolean any() {
+        return !refusals.isEmpty();
+    }
+
+    /** Whether nobody has been told since the last {@link #take}. */
+    boolean isNews() {
+        return any() && !told;
+    }
+
+    /** The list for people. */
+    String tell() {
+        told = true;
+        StringBuilder text = new StringBuilder();
+        refusals.entrySet().stream()
+                .limit(SHOWN_MAX)
+                .forEach(entry -> text.append(text.isEmpty() ? "" : "; ")
+                        .append(entry.getValue().describe(entry.getKey()))
+                        .append(entry.getValue().advice()));
+        int more = refusals.size() - SHOWN_MAX;
+        return text + (more > 0 ? "; and " + more + " more" : "");
+    }
+
+    /** All refusals by path, to try these nodes again. Afterwards there are none. */
+    Map<String, Refusal> take() {
+        Map<String, Refusal> all = new LinkedHashMap<>(refusals);
+        refusals.clear();
+        told = false;
+        return all;
+    }
+}

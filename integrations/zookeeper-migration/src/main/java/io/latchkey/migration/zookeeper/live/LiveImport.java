@@ -1,0 +1,407 @@
+package io.latchkey.migration.zookeeper.live;
+
+import io.latchkey.client.ClientOptions;
+import io.latchkey.client.ServiceUnavailableException;
+import io.latchkey.client.internal.session.Code;
+import io.latchkey.client.internal.session.Outcome;
+import io.latchkey.client.internal.session.Transaction;
+import io.latchkey.client.internal.session.TreeRequest;
+import io.latchkey.client.internal.session.TreeRequest.Listing;
+import io.latchkey.client.internal.session.TreeRequest.WholeStat;
+import io.latchkey.client.internal.session.ZkRequest;
+import io.latchkey.migration.zookeeper.live.Mirror.SpecialNodes;
+import io.latchkey.migration.zookeeper.live.Remote.TaskQueue;
+import io.latchkey.protocol.ZPath;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Moves applications from a running ensemble to another one: copies the tree, follows its changes, and checks at the
+ * switch that both are the same.
+ */
+public final class LiveImport implements AutoCloseable {
+    /** How often everything is compared at the switch, at most. If applications still write, this would never end. */
+    private static final int SWEEPS_MAX = 4;
+
+    private static final int STEP = 100_000;
+
+    private final Plan plan;
+    private final Consumer<String> say;
+    private final BooleanSupplier switchWanted;
+    private final TaskQueue tasks = new TaskQueue();
+    private final CopyProblems problems = new CopyProblems();
+    private final Remote source;
+    private final Remote target;
+    private final Mirror mirror;
+    private final Sweep sweep;
+    private final SequenceCounters counters;
+    private boolean missed;
+    private boolean unwatched;
+    private long zxid;
+
+    /**
+     * What to copy, and how.
+     *
+     * @param resume the target may have data already; it is made the same as the source
+     * @param once switch as soon as all is copied
+     * @param eachNode watch each node by itself, as with a ZooKeeper before 3.6
+     */
+    public record Plan(ClientOptions source, ClientOptions target, boolean resume, boolean once, boolean eachNode) {}
+
+    /** The copy can't be made as it was asked for. */
+    public static final class Refused extends Exception {
+        private static final long serialVersionUID = 1L;
+
+        Refused(String why) {
+            super(why);
+        }
+    }
+
+    /**
+     * Begins to connect to both.
+     *
+     * @param say tells the operator
+     * @param switchWanted whether the operator wants to switch now; is called often
+     */
+    public LiveImport(Plan plan, Consumer<String> say, BooleanSupplier switchWanted) {
+        this.plan = plan;
+        this.say = say;
+        this.switchWanted = switchWanted;
+        source = new Remote("ZooKeeper", plan.source(), tasks);
+        target = new Remote("Latchkey", plan.target(), tasks);
+        tasks.meanwhile(new Outage(source, say)::look);
+        tasks.meanwhile(new Outage(target, say)::look);
+        mirror = new Mirror(source, target, problems);
+        sweep = new Sweep(mirror, tasks, plan.resume());
+        counters = new SequenceCounters(mirror, tasks);
+    }
+
+    /**
+     * Copies and follows until the switch. Returns how many znodes both have, when nothing is missing.
+     *
+     * @throws ServiceUnavailableException if one of them can't be connected to within the connect timeout of its
+     *     options; later, an ensemble that does not answer is waited for
+     */
+    public int run() throws InterruptedException, Refused {
+        awaitConnection(source);
+        awaitConnection(target);
+        source.onState(() -> missed = true, () -> unwatched = true);
+        checkPlaces();
+        watch();
+        say.accept("copying");
+        mirror.changed("/");
+        for (int told = STEP; !mirror.idle(); told += STEP) {
+            int next = told;
+            tasks.until(() -> mirror.idle() || mirror.copied.size() >= next);
+            if (!mirror.idle()) {
+                say.accept(String.format("copied %,d znodes", next));
+            }
+        }
+        counters.raise(sweep.run());
+        checkAllCopied();
+        return plan.once() ? switchNow() : follow();
+    }
+
+    private void awaitConnection(Remote remote) throws InterruptedException {
+        long begin = System.nanoTime();
+        tasks.until(() -> remote.connected()
+                || remote.refused()
+                || System.nanoTime() - begin > remote.patience().toNanos());
+        if (remote.refused()) {
+            throw new ServiceUnavailableException(
+                    remote.place() + " rejected the client's credentials; " + remote.trouble());
+        }
+        if (!remote.connected()) {
+            throw new ServiceUnavailableException(String.format(
+                    "%s has not responded for %d s (%s)",
+                    remote.place(), remote.patience().toSeconds(), remote.trouble()));
+        }
+    }
+
+    private int follow() throws InterruptedException, Refused {
+        say.accept(String.format(
+                "Latchkey has copied all %,d znodes and is replicating changes from ZooKeeper. To cut over, stop the"
+                        + " applications and press Enter; press Ctrl-C to abort",
+                mirror.copied.size()));
+        while (true) {
+            tasks.until(() -> missed || problems.isNews() || switchWanted.getAsBoolean());
+            if (problems.isNews()) {
+                say.accept("NOT copied: " + problems.tell());
+                continue;
+            }
+            if (missed) {
+                missed = false;
+                watchAgain();
+                sweep.run();
+                continue;
+            }
+            if (isSame()) {
+                return mirror.copied.size();
+            }
+            say.accept("ZooKeeper is still receiving writes; stop the applications, then press Enter again");
+        }
+    }
+
+    private int switchNow() throws InterruptedException, Refused {
+        if (!isSame()) {
+            throw new Refused("ZooKeeper is still receiving writes; stop the applications first");
+        }
+        return mirror.copied.size();
+    }
+
+    /** The last transaction of the source when everything was compared. */
+    public long zxid() {
+        return zxid;
+    }
+
+    /** How many ephemerals the source has, as far as is known. */
+    public int ephemerals() {
+        return mirror.ephemeralCount();
+    }
+
+    /** Whether there was nothing left to copy when everything was compared. */
+    private boolean isSame() throws InterruptedException, Refused {
+        for (int i = 0; i < SWEEPS_MAX; i++) {
+            watchAgain();
+            // the events of all earlier transactions have come when this is answered
+            zxid = answer(source, ZkRequest.sync("/")).zxid();
+            tasks.until(mirror::idle);
+            long before = mirror.writes();
+            Map<String, Integer> behind = sweep.run();
+            checkAllCopied();
+            if (mirror.writes() == before && !missed) {
+                counters.raise(behind);
+                checkAllCopied();
+                return true;
+            }
+            missed = false;
+        }
+        return false;
+    }
+
+    private void checkAllCopied() throws Refused {
+        if (problems.any()) {
+            throw new Refused("the copy is incomplete: " + problems.tell()
+                    + ". Copied data is kept; fix the cause and continue with --resume");
+        }
+    }
+
+    private void checkPlaces() throws InterruptedException, Refused {
+        List<String> theirs = names(source);
+        if (theirs.contains("latchkey")) {
+            throw new Refused("ZooKeeper contains /latchkey, which is reserved in Latchkey; delete or move that znode");
+        }
+        List<String> ours = new ArrayList<>(names(target));
+        ours.removeAll(List.of("zookeeper", "latchkey"));
+        if (!ours.isEmpty() && !plan.resume()) {
+            throw new Refused("Latchkey already contains data ("
+                    + String.join(", ", ours.subList(0, Math.min(5, ours.size())))
+                    + "), which will not be overwritten. To continue an interrupted copy, use --resume; it makes the"
+                    + " Latchkey tree identical to ZooKeeper's and deletes znodes that exist only in Latchkey");
+        }
+    }
+
+    private List<String> names(Remote remote) throws InterruptedException, Refused {
+        Outcome<Listing> listing = answer(remote, TreeRequest.readListing("/", null));
+        if (listing.code() != Code.OK) {
+            problems.add(remote, "/", listing.code());
+            throw new Refused(problems.tell());
+        }
+        return listing.get().names();
+    }
+
+    /** To be called before anything is read, so that no change is missed. */
+    private void watch() throws InterruptedException {
+        boolean whole = !plan.eachNode()
+                && answer(source, ZkRequest.watchTree("/", source.watcher(mirror::changed)))
+                                .code()
+                        == Code.OK;
+        if (!whole) {
+            say.accept("this ZooKeeper is older than 3.6, so each znode is watched individually");
+            mirror.watchEachNode();
+        }
+    }
+
+    /** The watches ended with their session, if that has expired in a long outage. */
+    private void watchAgain() throws InterruptedException {
+        if (unwatched) {
+            unwatched = false;
+            watch();
+        }
+    }
+
+    private <R> Outcome<R> answer(Remote remote, ZkRequest<R> request) throws InterruptedException {
+        AtomicReference<@Nullable Outcome<R>> answer = new AtomicReference<>();
+        remote.ask(request, answer::set);
+        tasks.until(() -> answer.get() != null);
+        return java.util.Objects.requireNonNull(answer.get());
+    }
+
+    @Override
+    public void close() {
+        source.close();
+        target.close();
+    }
+
+    /**
+     * Makes sure that the next sequential child on the target gets a greater number than the children that are there.
+     * The number is how many children were ever made, so the missing ones are made and deleted.
+     */
+    private record SequenceCounters(Mirror mirror, TaskQueue tasks) {
+        /** The greatest difference that is made up if there are children with numbers. */
+        private static final int RAISED_MAX = 10_000_000;
+
+        /** The same if there are none. A lower number would do no harm then, but to raise it costs next to nothing. */
+        private static final int RAISED_FOR_NOTHING_MAX = 1_000;
+
+        private static final int PAIRS = 250;
+        private static final int OPEN_MAX = 16;
+
+        void raise(Map<String, Integer> behind) throws InterruptedException {
+            for (Map.Entry<String, Integer> counter : behind.entrySet()) {
+                String path = counter.getKey();
+                int missing = counter.getValue();
+                if (missing <= (hasNumbers(mirror.childrenOf(path)) ? RAISED_MAX : RAISED_FOR_NOTHING_MAX)) {
+                    raise(path, missing);
+                }
+            }
+            tasks.until(() -> mirror.target.open() == 0);
+        }
+
+        private void raise(String path, int missing) throws InterruptedException {
+            String child = ZPath.child(path, "latchkey-counts");
+            for (int left = missing; left > 0; left -= PAIRS) {
+                List<ZkRequest<?>> parts = new ArrayList<>();
+                for (int i = Math.min(left, PAIRS); i > 0; i--) {
+                    parts.add(ZkRequest.createNode(child, null, ZkRequest.Mode.PERSISTENT));
+                    parts.add(ZkRequest.deleteNode(child, -1));
+                }
+                mirror.target.ask(Transaction.multi(parts), outcome -> {
+                    Code code = outcome.code() == Code.OK ? outcome.get().code() : outcome.code();
+                    if (code != Code.OK && code != Code.NO_NODE) {
+                        mirror.problems.add(mirror.target, path, code);
+                    }
+                });
+                tasks.until(() -> mirror.target.open() < OPEN_MAX);
+            }
+        }
+
+        private static boolean hasNumbers(Set<String> names) {
+            return names.stream().anyMatch(name -> name.matches(".*[0-9]{10}"));
+        }
+    }
+
+    /**
+     * Compares all copied nodes on both sides, and copies those again that differ. So it also finds changes that no
+     * event has reported.
+     *
+     * @param cleaning whether to delete nodes that an earlier copy has left on the target, and that the source does not
+     *     have any more
+     */
+    private record Sweep(Mirror mirror, TaskQueue tasks, boolean cleaning) {
+        private static final int OPEN_MAX = 2_000;
+
+        /**
+         * Returns when everything was compared, and all differences are copied. What was refused before is tried again.
+         *
+         * @return how far the counters of sequential children are behind
+         */
+        Map<String, Integer> run() throws InterruptedException {
+            Map<String, Integer> behind = new HashMap<>();
+            Remote source = mirror.source;
+            Remote target = mirror.target;
+            mirror.problems.take().forEach((path, refusal) -> mirror.retry(path, refusal.where()));
+            tasks.until(mirror::idle);
+            for (String path : List.copyOf(mirror.copied.keySet())) {
+                source.ask(
+                        TreeRequest.readStat(path),
+                        theirs -> target.ask(TreeRequest.readStat(path), ours -> compare(path, theirs, ours, behind)));
+                if (source.open() >= OPEN_MAX) {
+                    tasks.until(() -> source.open() + target.open() < OPEN_MAX / 2);
+                }
+            }
+            tasks.until(mirror::idle);
+            return behind;
+        }
+
+        private void compare(
+                String path, Outcome<WholeStat> theirs, Outcome<WholeStat> ours, Map<String, Integer> behind) {
+            Mirror.Copied copied = mirror.copied.get(path);
+            if (copied == null) {
+                return; // the node has gone meanwhile
+            }
+            if (theirs.code() != Code.OK || !copied.equals(Mirror.Copied.of(theirs.get()))) {
+                mirror.changed(path);
+            } else if (ours.code() == Code.NO_NODE || isOther(path, theirs.get(), ours)) {
+                mirror.lost(path);
+            } else if (ours.code() != Code.OK) {
+                mirror.problems.add(mirror.target, path, ours.code());
+            } else if (cleaning
+                    && ours.get().children() > mirror.childrenOf(path).size()) {
+                removeLeftovers(path);
+            } else if (theirs.get().created() > ours.get().created()) {
+                behind.put(path, theirs.get().created() - ours.get().created());
+            }
+        }
+
+        private static boolean isOther(String path, WholeStat theirs, Outcome<WholeStat> ours) {
+            return ours.code() == Code.OK
+                    && !SpecialNodes.isGiven(path)
+                    && !SpecialNodes.isCounted(path)
+                    && ours.get().dataLength() != theirs.dataLength();
+        }
+
+        /** Deletes the children of a node that were not copied. */
+        private void removeLeftovers(String path) {
+            mirror.target.ask(TreeRequest.readListing(path, null), listing -> {
+                if (listing.code() == Code.OK) {
+                    for (String name : listing.get().names()) {
+                        String child = ZPath.child(path, name);
+                        if (!mirror.copied.containsKey(child) && !SpecialNodes.isLeftOut(child)) {
+                            remove(child, () -> {});
+                        }
+                    }
+                }
+            });
+        }
+
+        private void remove(String path, Runnable then) {
+            mirror.target.ask(ZkRequest.deleteNode(path, -1), deleted -> {
+                if (deleted.code() == Code.NOT_EMPTY) {
+                    mirror.target.ask(
+                            TreeRequest.readListing(path, null),
+                            listing -> removeAll(
+                                    path,
+                                    listing.code() == Code.OK ? listing.get().names() : List.of(),
+                                    then));
+                } else {
+                    if (deleted.code() != Code.OK && deleted.code() != Code.NO_NODE) {
+                        mirror.problems.add(mirror.target, path, deleted.code());
+                    }
+                    then.run();
+                }
+            });
+        }
+
+        private void removeAll(String path, List<String> names, Runnable then) {
+            int[] left = {names.size()};
+            if (names.isEmpty()) {
+                then.run();
+            }
+            for (String name : names) {
+                remove(ZPath.child(path, name), () -> {
+                    if (--left[0] == 0) {
+                        mirror.target.ask(ZkRequest.deleteNode(path, -1), deleted -> then.run());
+                    }
+                });
+            }
+        }
+    }
+}

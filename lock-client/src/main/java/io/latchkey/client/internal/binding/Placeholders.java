@@ -1,0 +1,164 @@
+package io.latchkey.client.internal.binding;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Resolves {@code ${other.key}} and {@code ${other.key:default}}. Directly before a placeholder, each pair of
+ * backslashes stands for one backslash, and a remaining single backslash escapes the placeholder. An instance caches
+ * its results, so it is valid for one state of the keys. Not thread-safe.
+ */
+public final class Placeholders {
+    private static final String OPEN = "${";
+    /** More than any value may have: texts can grow by each level of placeholders. */
+    private static final int CHARACTERS_MAX = 1_000_000;
+
+    private final Function<String, @Nullable Source> sources;
+    private final Map<String, Filled> done = new HashMap<>();
+
+    /**
+     * The value of a key.
+     *
+     * @param text   null if it has none
+     * @param secret whether nobody may see it. What looks like a placeholder in a password is a part of it
+     */
+    public record Source(@Nullable String text, boolean secret) {}
+
+    /**
+     * What came of it.
+     *
+     * @param text   null if it could not be filled in
+     * @param fault  why not; null if it was
+     * @param secret whether a secret is part of it
+     * @param uses   the keys that it depends on, whether they exist or not
+     */
+    public record Filled(@Nullable String text, @Nullable String fault, boolean secret, Set<String> uses) {}
+
+    /** Why a text can't be filled in. */
+    private static final class FaultException extends Exception {
+        private static final long serialVersionUID = 1L;
+
+        FaultException(String message) {
+            super(message, null, false, false);
+        }
+    }
+
+    /** One text that is being filled in. */
+    private record Work(List<String> path, Set<String> uses, boolean[] secret) {}
+
+    /** @param sources null for a key that does not exist */
+    public Placeholders(Function<String, @Nullable Source> sources) {
+        this.sources = sources;
+    }
+
+    /** Whether there is anything to fill in. */
+    public static boolean isIn(@Nullable String text) {
+        return text != null && text.contains(OPEN);
+    }
+
+    /** The value of a key, filled in. */
+    public Filled fill(String key) {
+        Work work = new Work(new ArrayList<>(), new HashSet<>(), new boolean[1]);
+        try {
+            return new Filled(valueOf(key, work), null, work.secret()[0], work.uses());
+        } catch (FaultException e) {
+            return new Filled(null, e.getMessage(), work.secret()[0], work.uses());
+        }
+    }
+
+    /** @return null if there is no such key */
+    private @Nullable String valueOf(String key, Work work) throws FaultException {
+        work.uses().add(key);
+        if (work.path().contains(key)) {
+            throw new FaultException("has circular placeholders: "
+                    + String.join(
+                            " -> ",
+                            work.path()
+                                    .subList(
+                                            work.path().indexOf(key),
+                                            work.path().size())) + " -> " + key);
+        }
+        Filled known = done.get(key);
+        if (known != null) {
+            work.uses().addAll(known.uses());
+            work.secret()[0] |= known.secret();
+            return known.text();
+        }
+        Source source = sources.apply(key);
+        if (source == null) {
+            return null;
+        }
+        if (source.text() == null) {
+            throw new FaultException("has a placeholder for " + key + ", which cannot be read");
+        }
+        Work below = new Work(work.path(), new HashSet<>(Set.of(key)), new boolean[] {source.secret()});
+        work.path().add(key);
+        try {
+            String text = source.secret() ? source.text() : filled(source.text(), below);
+            done.put(key, new Filled(text, null, below.secret()[0], below.uses()));
+            return text;
+        } finally {
+            work.path().remove(work.path().size() - 1);
+            work.uses().addAll(below.uses());
+            work.secret()[0] |= below.secret()[0];
+        }
+    }
+
+    private String filled(String text, Work work) throws FaultException {
+        StringBuilder out = new StringBuilder();
+        int at = 0;
+        for (int open = text.indexOf(OPEN); open >= 0; open = text.indexOf(OPEN, at)) {
+            int start = open;
+            while (start > at && text.charAt(start - 1) == '\\') {
+                start--;
+            }
+            int backslashes = open - start;
+            out.append(text, at, start + backslashes / 2);
+            if (backslashes % 2 == 1) {
+                out.append(OPEN);
+                at = open + OPEN.length();
+                continue;
+            }
+            int close = end(text, open);
+            out.append(placeholder(text.substring(open + OPEN.length(), close), work));
+            if (out.length() > CHARACTERS_MAX) {
+                throw new FaultException("exceeds " + CHARACTERS_MAX + " characters after resolving placeholders");
+            }
+            at = close + 1;
+        }
+        return out.append(text, at, text.length()).toString();
+    }
+
+    private String placeholder(String inner, Work work) throws FaultException {
+        int colon = inner.indexOf(':');
+        String key = (colon < 0 ? inner : inner.substring(0, colon)).strip();
+        String value = valueOf(key, work);
+        if (value != null) {
+            return value;
+        }
+        if (colon < 0) {
+            throw new FaultException("has a placeholder for " + key + ", which does not exist");
+        }
+        return filled(inner.substring(colon + 1), work);
+    }
+
+    /** Where the placeholder ends that begins there. Its default may have others. */
+    private static int end(String text, int open) throws FaultException {
+        int depth = 0;
+        for (int i = open; i < text.length(); i++) {
+            if (text.startsWith(OPEN, i)) {
+                depth++;
+                i++;
+            } else if (text.charAt(i) == '}' && --depth == 0) {
+                return i;
+            }
+        }
+        throw new FaultException("has an unclosed ${; to use it literally, write \\${");
+    }
+}

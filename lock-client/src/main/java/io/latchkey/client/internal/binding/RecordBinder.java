@@ -1,0 +1,268 @@
+package io.latchkey.client.internal.binding;
+
+import io.latchkey.client.ConfigDefault;
+import java.lang.annotation.Annotation;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.RecordComponent;
+import java.lang.reflect.Type;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes records of texts: each component has the text at the place of its name. If there is none, it has the value of
+ * its {@link ConfigDefault}, or that which the record's constructor without parameters gives it. Any thread.
+ */
+public final class RecordBinder {
+    private static final Pattern LIST_SEPARATOR = Pattern.compile("\\s*,\\s*");
+    private static final Pattern INNER_CAPITAL = Pattern.compile("(?<=[a-z0-9])(?=[A-Z])");
+    private static final Set<Class<?>> LISTS = Set.of(List.class, Collection.class, Iterable.class);
+
+    private RecordBinder() {}
+
+    /**
+     * Makes a value of that type: a record, or whatever a component of one may be.
+     *
+     * @param path what messages call the place
+     * @throws UnfitValueException      when the texts are no such value; the message says which, without the text
+     * @throws IllegalArgumentException when such a type can't be made of texts, whatever they are
+     */
+    public static Object bind(Type type, TextTree tree, String path) throws UnfitValueException {
+        Object bound = value(type, tree.isMissing() && !isRecord(type) ? null : tree, path, null);
+        if (bound == null) {
+            throw missing(path);
+        }
+        return bound;
+    }
+
+    /** How a key is named for a component: {@code max-size} for {@code maxSize}. */
+    static String dashed(String component) {
+        return INNER_CAPITAL.matcher(component).replaceAll("-").toLowerCase(Locale.ROOT);
+    }
+
+    /** Splits {@code a, b}; an empty text has no parts. */
+    public static List<String> split(String text) {
+        return text.isBlank() ? List.of() : List.of(LIST_SEPARATOR.split(text.strip(), -1));
+    }
+
+    private static UnfitValueException missing(String path) {
+        return new UnfitValueException(path, "is missing and has no default");
+    }
+
+    private static boolean isRecord(Type type) {
+        return type instanceof Class<?> known && known.isRecord();
+    }
+
+    /** Null if there is nothing at that place, and no default. */
+    private static @Nullable Object value(Type type, @Nullable TextTree tree, String path, @Nullable Object fallback)
+            throws UnfitValueException {
+        if (type instanceof ParameterizedType generic && generic.getRawType() instanceof Class<?> raw) {
+            return generic(raw, generic.getActualTypeArguments(), tree, path, fallback);
+        }
+        if (!(type instanceof Class<?> known)) {
+            throw new IllegalArgumentException(path + ": cannot convert to " + type.getTypeName());
+        }
+        if (known.isRecord() && !(tree != null && tree.text() != null && Scalars.knows(known))) {
+            return tree == null && fallback != null ? fallback : record(known, tree, path, fallback);
+        }
+        String text = tree == null ? null : tree.text();
+        return text == null || tree == null ? fallback : scalar(known, text, tree.place());
+    }
+
+    private static Object scalar(Class<?> type, String text, String place) throws UnfitValueException {
+        Class<?> boxed = Scalars.boxed(type);
+        Object value = Scalars.parse(text, boxed);
+        if (value == null) {
+            throw new UnfitValueException(place, "is not " + Scalars.wanted(boxed));
+        }
+        return value;
+    }
+
+    private static @Nullable Object generic(
+            Class<?> raw, Type[] arguments, @Nullable TextTree tree, String path, @Nullable Object fallback)
+            throws UnfitValueException {
+        if (raw == Optional.class) {
+            Object there = tree == null ? null : value(arguments[0], tree, path, null);
+            return there != null ? Optional.of(there) : fallback != null ? fallback : Optional.empty();
+        }
+        if (LISTS.contains(raw)) {
+            return tree == null && fallback != null ? fallback : List.copyOf(items(arguments[0], tree, path));
+        }
+        if (raw == Set.class) {
+            return tree == null && fallback != null
+                    ? fallback
+                    : Collections.unmodifiableSet(new LinkedHashSet<>(items(arguments[0], tree, path)));
+        }
+        if (raw == Map.class) {
+            return tree == null && fallback != null ? fallback : map(arguments, tree, path);
+        }
+        throw new IllegalArgumentException(path + ": cannot convert to " + raw.getName());
+    }
+
+    private static List<Object> items(Type type, @Nullable TextTree tree, String path) throws UnfitValueException {
+        List<Object> items = new ArrayList<>();
+        if (tree == null) {
+            return items;
+        }
+        String text = tree.hasBelow() ? null : tree.text();
+        if (text != null) {
+            for (String part : split(text)) {
+                TextTree item = new TextTree(tree.place());
+                item.set(part);
+                if (tree.isSecret()) {
+                    item.hide();
+                }
+                items.add(bind(type, item, path));
+            }
+        }
+        for (TextTree item : tree.items()) {
+            items.add(bind(type, item, path + "[" + items.size() + "]"));
+        }
+        return items;
+    }
+
+    private static Map<Object, Object> map(Type[] types, @Nullable TextTree tree, String path)
+            throws UnfitValueException {
+        Map<Object, Object> map = new LinkedHashMap<>();
+        if (tree == null) {
+            return map;
+        }
+        if (!(types[0] instanceof Class<?> keyType)) {
+            throw new IllegalArgumentException(path + ": cannot convert to " + types[0].getTypeName());
+        }
+        Map<String, TextTree> values = new LinkedHashMap<>();
+        if (types[1] instanceof Class<?> valueType && !valueType.isRecord()) {
+            tree.eachText(values::put); // names with dots are names here
+        } else {
+            values.putAll(tree.below);
+        }
+        for (Map.Entry<String, TextTree> each : values.entrySet()) {
+            TextTree value = each.getValue();
+            map.put(scalar(keyType, each.getKey(), value.place()), bind(types[1], value, path + "." + each.getKey()));
+        }
+        return Collections.unmodifiableMap(map);
+    }
+
+    /** @param fallback a record of that type with the values of what is missing; null for none */
+    private static Object record(Class<?> type, @Nullable TextTree tree, String path, @Nullable Object fallback)
+            throws UnfitValueException {
+        Object defaults = fallback != null ? fallback : defaultsOf(type);
+        RecordComponent[] components = type.getRecordComponents();
+        @Nullable Object[] values = new @Nullable Object[components.length];
+        for (int i = 0; i < components.length; i++) {
+            RecordComponent component = components[i];
+            String below = path.isEmpty() ? dashed(component.getName()) : path + "." + dashed(component.getName());
+            TextTree found = tree == null ? null : tree.find(component.getName());
+            Object other = defaultOf(component, defaults, below);
+            boolean absent = found == null && other == null && isNullable(component);
+            Object value = absent ? null : value(component.getGenericType(), found, below, other);
+            if (value == null && !absent) {
+                throw missing(below);
+            }
+            values[i] = value;
+        }
+        return construct(type, components, values, tree, path);
+    }
+
+    private static @Nullable Object defaultOf(RecordComponent component, @Nullable Object defaults, String path)
+            throws UnfitValueException {
+        ConfigDefault written = component.getAnnotation(ConfigDefault.class);
+        if (written != null) {
+            TextTree tree = new TextTree(path);
+            tree.set(written.value());
+            return value(component.getGenericType(), tree, path, null);
+        }
+        return defaults == null ? null : read(component, defaults);
+    }
+
+    private static @Nullable Object read(RecordComponent component, Object owner) {
+        try {
+            component.getAccessor().setAccessible(true);
+            return component.getAccessor().invoke(owner);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalArgumentException("cannot read " + component, e);
+        }
+    }
+
+    /** By the constructor without parameters. */
+    private static @Nullable Object defaultsOf(Class<?> type) {
+        if (type.getRecordComponents().length == 0) {
+            return null;
+        }
+        try {
+            Constructor<?> constructor = type.getDeclaredConstructor();
+            constructor.setAccessible(true);
+            return constructor.newInstance();
+        } catch (NoSuchMethodException e) {
+            return null; // most records have none
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalArgumentException("cannot create the defaults of " + type.getName(), e);
+        }
+    }
+
+    /** Whichever annotation of that name it is. */
+    private static boolean isNullable(RecordComponent component) {
+        return !component.getType().isPrimitive()
+                && Stream.of(
+                                component.getAnnotations(),
+                                component.getAnnotatedType().getAnnotations())
+                        .flatMap(Arrays::stream)
+                        .map(Annotation::annotationType)
+                        .anyMatch(type -> type.getSimpleName().equals("Nullable"));
+    }
+
+    private static Object construct(
+            Class<?> type,
+            RecordComponent[] components,
+            @Nullable Object[] values,
+            @Nullable TextTree tree,
+            String path)
+            throws UnfitValueException {
+        try {
+            Constructor<?> constructor = type.getDeclaredConstructor(
+                    Arrays.stream(components).map(RecordComponent::getType).toArray(Class<?>[]::new));
+            constructor.setAccessible(true);
+            return constructor.newInstance(values);
+        } catch (InvocationTargetException e) {
+            throw new UnfitValueException("", (path.isEmpty() ? "" : path + ": ") + refusal(e.getCause(), tree));
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalArgumentException("cannot instantiate " + type.getName(), e);
+        }
+    }
+
+    /** What the record's constructor says of its values, without these. */
+    private static String refusal(@Nullable Throwable cause, @Nullable TextTree tree) {
+        String message = cause == null ? null : cause.getMessage();
+        if (message == null || tree == null) {
+            return "rejected by the record's constructor: "
+                    + (cause == null ? "" : cause.getClass().getSimpleName());
+        }
+        List<String> hidden = new ArrayList<>();
+        boolean[] secret = new boolean[1];
+        tree.eachText((name, leaf) -> {
+            hidden.add(leaf.textOrNothing());
+            secret[0] |= leaf.isSecret();
+        });
+        if (secret[0]) {
+            return "rejected by the record's constructor (message omitted because it may contain a secret)";
+        }
+        hidden.sort((a, b) -> b.length() - a.length()); // so that no part of one is left behind
+        for (String text : hidden) {
+            message = text.isBlank() ? message : message.replace(text.strip(), "…");
+        }
+        return message;
+    }
+}

@@ -1,0 +1,132 @@
+package io.latchkey.client.internal.recipe;
+
+import io.latchkey.client.ServiceUnavailableException;
+import io.latchkey.client.internal.session.ClientCore;
+import io.latchkey.client.internal.session.Code;
+import io.latchkey.client.internal.session.ServerSession;
+import io.latchkey.client.internal.session.Transaction;
+import io.latchkey.client.internal.session.ZkRequest;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Removes a session's node from the servers. It asks again and again until a server confirms, or until the session is
+ * over and the node with it. It goes on when servers refuse, too: an ACL that forbids it now may change. Loop only.
+ */
+public final class NodeRemoval {
+    private static final Logger LOG = LoggerFactory.getLogger(NodeRemoval.class);
+    private static final long PAUSE_MILLIS = 50;
+    private static final long REFUSED_PAUSE_MILLIS_MAX = 5_000;
+
+    private final ClientCore core;
+    private final String path;
+    private final ServerSession home;
+    private final CompletableFuture<Boolean> result = new CompletableFuture<>();
+    private long refusedPauseMillis = PAUSE_MILLIS;
+    private boolean maybeDone;
+
+    private NodeRemoval(ClientCore core, String path, ServerSession home, boolean maybeDone) {
+        this.core = core;
+        this.path = path;
+        this.home = home;
+        this.maybeDone = maybeDone;
+    }
+
+    /**
+     * Removes a node.
+     *
+     * @return completes on the loop with whether the node was there until now; fails with
+     *         {@link ServiceUnavailableException} when it is refused for the first time
+     */
+    public static CompletableFuture<Boolean> of(ClientCore core, String path, ServerSession home) {
+        return begin(core, path, home, false);
+    }
+
+    private static CompletableFuture<Boolean> begin(
+            ClientCore core, String path, ServerSession home, boolean maybeDone) {
+        NodeRemoval removal = new NodeRemoval(core, path, home, maybeDone);
+        removal.ask();
+        return removal.result;
+    }
+
+    /**
+     * Removes several nodes in one transaction; or one by one, if some are gone already.
+     *
+     * @return as for one, with whether all were there until now; false for none
+     */
+    public static CompletableFuture<Boolean> ofAll(ClientCore core, List<String> paths, ServerSession home) {
+        if (paths.size() == 1) {
+            return of(core, paths.get(0), home);
+        }
+        CompletableFuture<Boolean> all = new CompletableFuture<>();
+        if (paths.isEmpty()) {
+            all.complete(false);
+            return all;
+        }
+        List<ZkRequest<?>> deletes = new ArrayList<>();
+        paths.forEach(path -> deletes.add(ZkRequest.deleteNode(path, -1)));
+        core.session().submit(Transaction.multi(deletes), home, outcome -> {
+            if (outcome.ok() && outcome.get().code() == Code.OK) {
+                all.complete(true);
+            } else {
+                oneByOne(core, paths, home, outcome.code() == Code.CONNECTION_LOST, all);
+            }
+        });
+        return all;
+    }
+
+    private static void oneByOne(
+            ClientCore core,
+            List<String> paths,
+            ServerSession home,
+            boolean maybeDone,
+            CompletableFuture<Boolean> all) {
+        List<Boolean> removed = new ArrayList<>();
+        for (String path : paths) {
+            var unused = begin(core, path, home, maybeDone).whenComplete((was, failure) -> {
+                if (failure != null) {
+                    all.completeExceptionally(failure);
+                    return;
+                }
+                removed.add(was);
+                if (removed.size() == paths.size()) {
+                    all.complete(!removed.contains(false));
+                }
+            });
+        }
+    }
+
+    private void ask() {
+        core.session().submit(ZkRequest.deleteNode(path, -1), home, outcome -> {
+            switch (outcome.code()) {
+                case OK -> end(true);
+                case NO_NODE -> end(maybeDone);
+                case SESSION_EXPIRED, CLOSED -> end(false);
+                case CONNECTION_LOST -> {
+                    maybeDone = true;
+                    ask();
+                }
+                case UNAVAILABLE, THROTTLED -> core.loop().after(PAUSE_MILLIS, this::ask);
+                default -> refused(outcome.code());
+            }
+        });
+    }
+
+    private void end(boolean wasThere) {
+        if (!result.complete(wasThere)) {
+            LOG.info("{} was removed on retry", path);
+        }
+    }
+
+    private void refused(Code code) {
+        String trouble = "cannot remove " + path + " yet: " + code.asAnswer();
+        if (result.completeExceptionally(new ServiceUnavailableException(trouble))) {
+            LOG.warn("{}; retrying until the session ends", trouble);
+        }
+        refusedPauseMillis = Math.min(REFUSED_PAUSE_MILLIS_MAX, 2 * refusedPauseMillis);
+        core.loop().after(refusedPauseMillis, this::ask);
+    }
+}

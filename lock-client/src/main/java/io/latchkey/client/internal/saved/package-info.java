@@ -1,5 +1,0 @@
-/** Configuration in files, for times when no server answers. Not part of the public interface. */
-@NullMarked
-package io.latchkey.client.internal.saved;
-
-import org.jspecify.annotations.NullMarked;

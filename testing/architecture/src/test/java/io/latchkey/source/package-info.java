@@ -1,5 +1,0 @@
-/** What must be true of the sources themselves, and of the page that leads through them. */
-@NullMarked
-package io.latchkey.source;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,60 @@
+package io.latchkey.testing.architecture;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.latchkey.client.testing.Repository;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** There is one launcher for shells, and one for Windows. */
+class LaunchersTest {
+    private static final Pattern OPTION = Pattern.compile("(-XX:[+:\\w=]+|--sun-[\\w=-]+)");
+
+    private static Stream<String> options(String launcher) {
+        return OPTION.matcher(launcher)
+                .results()
+                .map(MatchResult::group)
+                .filter(option -> !option.matches("-XX:(ArchiveClasses|SharedArchive).*")) // cmd keeps no archive
+                .distinct();
+    }
+
+    @Test
+    void both_give_java_the_same_options() throws IOException {
+        String shell = Files.readString(Repository.DISTRIBUTION.resolve("bin/latchkey"));
+        String windows = Files.readString(Repository.DISTRIBUTION.resolve("bin/latchkey.cmd"));
+        assertThat(options(shell)).isNotEmpty();
+        assertThat(options(windows)).containsExactlyElementsOf(options(shell).toList());
+    }
+
+    /** Commands run by {@code latchkey lock} inherit these variables; on Windows, {@code home} is {@code HOME}. */
+    @Test
+    void launchers_assign_only_prefixed_variables() throws IOException {
+        assertThat(assigned("bin/latchkey.cmd", "set \"?(\\w+)=")).allMatch(name -> name.startsWith("_LATCHKEY_"));
+        assertThat(assigned("bin/latchkey", "(?m)(?:^|[ ;])(\\w+)="))
+                .allMatch(name ->
+                        name.matches("lk_.*|LATCHKEY_PROGRAM|LC_ALL|disable")); // "disable" is a shellcheck directive
+    }
+
+    private static List<String> assigned(String launcher, String assignment) throws IOException {
+        List<String> names = Pattern.compile(assignment)
+                .matcher(Files.readString(Path.of(launcher)))
+                .results()
+                .map(match -> match.group(1))
+                .toList();
+        assertThat(names).isNotEmpty();
+        return names;
+    }
+
+    /** With others, cmd does not find all labels. */
+    @Test
+    void that_for_windows_has_its_line_ends() throws IOException {
+        String windows = Files.readString(Repository.DISTRIBUTION.resolve("bin/latchkey.cmd"));
+        assertThat(windows.replace("\r\n", "")).isNotEmpty().doesNotContain("\n", "\r");
+    }
+}

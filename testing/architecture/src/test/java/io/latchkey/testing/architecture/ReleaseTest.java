@@ -1,0 +1,126 @@
+package io.latchkey.testing.architecture;
+
+import static io.latchkey.client.testing.Repository.ROOT;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.latchkey.client.testing.Tools;
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code bin/release}, with a stub in Maven's place, which would take some minutes. */
+@Tag("e2e")
+class ReleaseTest {
+
+    private static final List<String> COMMITTED = List.of(
+            "bin/release",
+            "pom.xml",
+            "LICENSE",
+            "CHANGELOG.md",
+            "docs/use/spring.md",
+            "admin-ui/vendor/admin-ui.cdx.json",
+            "integrations/python/latchkey.py",
+            "integrations/python/pyproject.toml",
+            "integrations/node/latchkey.mjs",
+            "integrations/node/latchkey.d.mts",
+            "integrations/node/package.json");
+
+    private static final String MAVEN = """
+            #!/bin/sh
+            for word; do
+              case $word in -DaltDeploymentRepository=*) to=${word#*file://}/io/latchkey/lock-client/1.0.0 ;; esac
+            done
+            mkdir -p "$to" distribution/target distribution/image/target
+            cp pom.xml "$to/lock-client-1.0.0.pom"
+            cp docs/use/spring.md "$to/lock-client-1.0.0.jar"
+            cd distribution/target
+            touch latchkey-1.0.0.tar.gz latchkey_1.0.0_all.deb latchkey.cdx.json ../image/target/latchkey-1.0.0-image.tar
+            """;
+
+    @TempDir
+    private Path dir;
+
+    private String run(int exitCode, String... command) throws IOException, InterruptedException {
+        Path said = dir.resolve("said");
+        ProcessBuilder builder = new ProcessBuilder(command)
+                .directory(dir.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(said.toFile());
+        builder.environment().merge("PATH", dir.toString(), (path, first) -> first + File.pathSeparator + path);
+        int ended = builder.start().waitFor();
+        String text = Files.readString(said);
+        assertThat(ended).as(text).isEqualTo(exitCode);
+        return text;
+    }
+
+    /** All files of a release that a clone in that folder makes. */
+    private SortedMap<String, String> release(String clone) throws IOException, InterruptedException {
+        Path out = dir.resolve("out").resolve(clone);
+        String script = clone + "/bin/release";
+        run(
+                0,
+                script,
+                "1.0.0",
+                "--out",
+                out.toString(),
+                "--url",
+                "https://example.org/latchkey",
+                "--image-base",
+                "scratch");
+        SortedMap<String, String> files = new TreeMap<>();
+        try (Stream<Path> all = Files.walk(out)) {
+            for (Path file : all.filter(Files::isRegularFile).toList()) {
+                files.put(out.relativize(file).toString(), Files.readString(file, StandardCharsets.ISO_8859_1));
+            }
+        }
+        return files;
+    }
+
+    @Test
+    void two_clones_make_the_same_files_which_name_version_and_address() throws Exception {
+        Stream.of("git", "python3").forEach(Tools::require);
+        assertThat(Files.writeString(dir.resolve("mvn"), MAVEN).toFile().setExecutable(true))
+                .isTrue();
+        for (String file : COMMITTED) {
+            Path copy = dir.resolve("one").resolve(file);
+            Files.createDirectories(copy.getParent());
+            Files.copy(ROOT.resolve(file), copy, StandardCopyOption.COPY_ATTRIBUTES);
+        }
+        run(0, "git", "init", "-q", "one");
+        run(0, "git", "-C", "one", "add", ".");
+        run(0, "git", "-C", "one", "-c", "user.name=a", "-c", "user.email=a@example.org", "commit", "-qm", "x");
+        run(0, "git", "clone", "-q", "one", "elsewhere/other");
+
+        SortedMap<String, String> files = release("one");
+        assertThat(release("elsewhere/other")).isEqualTo(files);
+        String maven = "maven/io/latchkey/lock-client/1.0.0/lock-client-1.0.0";
+        assertThat(files)
+                .containsKeys(
+                        maven + "-javadoc.jar",
+                        "latchkey-1.0.0-py3-none-any.whl",
+                        "latchkey_1.0.0_all.deb",
+                        "latchkey-1.0.0-image.tar");
+        assertThat(files.get(maven + ".pom"))
+                .contains("<version>1.0.0</version>", "<url>https://example.org/latchkey</url>")
+                .doesNotContain("SNAPSHOT", "latchkey.invalid");
+        assertThat(files.get(maven + ".jar"))
+                .contains("<version>1.0.0</version>")
+                .doesNotContain("SNAPSHOT");
+        assertThat(files.get("release-notes.md"))
+                .startsWith("# Latchkey 1.0.0\n")
+                .contains("](https://example.org/latchkey/blob/v1.0.0/docs/run/upgrade.md)");
+        assertThat(files.get("SHA256SUMS").lines()).hasSizeGreaterThan(5);
+        assertThat(run(1, "one/bin/release", "1.0.0", "--out", "new", "--key", "nobody@example.org"))
+                .contains("gpg has no secret key");
+    }
+}

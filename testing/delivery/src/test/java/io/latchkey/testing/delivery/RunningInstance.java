@@ -1,0 +1,157 @@
+package io.latchkey.testing.delivery;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** One process of {@link Instance}. */
+final class RunningInstance {
+    private static final long START_SECONDS_MAX = 120;
+    /** Without the commands and the browser's driver, which applications do not have. */
+    private static final String CLASS_PATH = Stream.of(
+                    System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"))
+                            .split(File.pathSeparator))
+            .filter(entry -> !entry.matches(".*/(cli|distribution|e2e)/target/.*") && !entry.contains("selenium"))
+            .collect(Collectors.joining(File.pathSeparator));
+
+    final String kind;
+    final String name;
+    final String zone;
+    /** A greeting of its own, which wins; empty if none. */
+    final String greeting;
+
+    private final Path file;
+    private final Path log;
+    private final Process process;
+    private boolean frozen;
+
+    RunningInstance(Path folder, String kind, String servers, String name, String zone, String greeting)
+            throws IOException {
+        this.kind = kind;
+        this.name = name;
+        this.zone = zone;
+        this.greeting = greeting;
+        this.file = Files.createTempFile(folder, name + "-", ".uses");
+        this.log = folder.resolve(name + ".log");
+        List<String> command = new ArrayList<>(List.of(
+                ProcessHandle.current().info().command().orElse("java"),
+                "-Xmx96m",
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                CLASS_PATH,
+                Instance.class.getName(),
+                kind,
+                file.toString(),
+                servers,
+                name,
+                zone));
+        if (!greeting.isEmpty()) {
+            command.add("--greeting=" + greeting);
+        }
+        this.process = new ProcessBuilder(command)
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
+                .start();
+    }
+
+    void awaitStart() throws InterruptedException {
+        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(START_SECONDS_MAX);
+        while (uses().isEmpty()) {
+            if (!process.isAlive() || System.nanoTime() > end) {
+                throw new AssertionError(name + " does not start: " + said());
+            }
+            Thread.sleep(5);
+        }
+    }
+
+    String said() {
+        try {
+            return Files.readString(log);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    boolean isFrozen() {
+        return frozen;
+    }
+
+    /** Which values its code gets, as it has written last. */
+    Map<String, String> uses() {
+        Map<String, String> uses = new TreeMap<>();
+        try {
+            Files.readAllLines(file).forEach(line -> {
+                int at = line.indexOf('=');
+                uses.put(line.substring(0, at), line.substring(at + 1));
+            });
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return uses;
+    }
+
+    /** The same, written after this was called. */
+    Map<String, String> usesNow() throws InterruptedException {
+        Map<String, String> before = uses();
+        while (!frozen) {
+            Map<String, String> now = uses();
+            // the one that was under way may be from before
+            if (beat(now) >= beat(before) + 2) {
+                return now;
+            }
+            if (!process.isAlive()) {
+                throw new AssertionError(name + " has ended: " + said());
+            }
+            Thread.sleep(2);
+        }
+        return before;
+    }
+
+    private static int beat(Map<String, String> uses) {
+        return Integer.parseInt(uses.getOrDefault("beat", "0"));
+    }
+
+    void freeze(boolean stop) throws IOException, InterruptedException {
+        frozen = stop;
+        signal(stop ? "STOP" : "CONT");
+        boolean done = !stop;
+        while (!done) {
+            done = isStopped(); // on a busy machine its threads go on for a while
+        }
+    }
+
+    private boolean isStopped() throws IOException, InterruptedException {
+        Process ps = new ProcessBuilder("ps", "-o", "state=", "-p", String.valueOf(process.pid())).start();
+        String state = new String(ps.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
+        return ps.waitFor() == 0 && state.strip().startsWith("T");
+    }
+
+    void terminate() throws IOException, InterruptedException {
+        signal("TERM");
+        process.waitFor();
+    }
+
+    void kill() throws InterruptedException {
+        process.destroyForcibly().waitFor();
+    }
+
+    private void signal(String name) throws IOException, InterruptedException {
+        int code = new ProcessBuilder("kill", "-" + name, String.valueOf(process.pid()))
+                .start()
+                .waitFor();
+        if (code != 0) {
+            throw new AssertionError("kill ends with " + code);
+        }
+    }
+}

@@ -1,3 +1,0 @@
-/** Whether servers tell the truth about which values applications use. */
-@org.jspecify.annotations.NullMarked
-package io.latchkey.truth;

@@ -1,0 +1,192 @@
+package io.latchkey.testing.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.latchkey.client.testing.Ports;
+import io.latchkey.client.testing.Repository;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.jar.JarFile;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * What people download: unpacked anywhere by one user, it runs for another, who starts it from the root directory. The
+ * other is {@code nobody} if the tests run as root, else the same.
+ */
+@Tag("e2e")
+class ArchiveIT {
+    private static final String NOBODY = "nobody";
+
+    @TempDir
+    static Path dir;
+
+    private static Path unpacked;
+    private static Path home;
+
+    @BeforeAll
+    static void unpack() throws Exception {
+        Files.setPosixFilePermissions(dir, PosixFilePermissions.fromString("rwxr-xr-x"));
+        Path place = Files.createDirectory(dir.resolve("any place"));
+        home = Files.createDirectory(dir.resolve("home"));
+        if (isRoot()) {
+            Files.setOwner(
+                    home, home.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName(NOBODY));
+        }
+        run("tar", "-xzf", archive().toString(), "-C", place.toString());
+        unpacked = only(Files.list(place));
+        // whoever may write there leaves the classes of a first run
+        assertThat(run(program().toString(), "--version")).contains("Latchkey 0.");
+        assertThat(only(Files.list(unpacked.resolve("lib"))
+                        .filter(file -> file.toString().endsWith(".jsa"))))
+                .isNotEmptyFile();
+    }
+
+    private static Path archive() throws IOException {
+        return only(Files.list(Repository.DISTRIBUTION.resolve("target"))
+                .filter(file -> file.toString().endsWith(".tar.gz")));
+    }
+
+    private static Path only(Stream<Path> files) {
+        try (files) {
+            List<Path> all = files.toList();
+            assertThat(all).hasSize(1);
+            return all.get(0);
+        }
+    }
+
+    private static boolean isRoot() {
+        return System.getProperty("user.name").equals("root");
+    }
+
+    private static Path program() {
+        return unpacked.resolve("bin/latchkey");
+    }
+
+    private static String run(String... command) throws InterruptedException {
+        return end(start(List.of(command)));
+    }
+
+    private static Program start(List<String> command) {
+        Path java = Path.of(System.getProperty("java.home"));
+        return Program.start(
+                dir.resolve("run-" + System.nanoTime()),
+                command,
+                Map.of("JAVA_HOME", java.toString(), "HOME", String.valueOf(home)));
+    }
+
+    private static String end(Program program) throws InterruptedException {
+        try (program) {
+            int exitCode = program.awaitEnd();
+            assertThat(exitCode).as(program.said()).isZero();
+            return program.said();
+        }
+    }
+
+    private static Program latchkey(Object... arguments) {
+        List<String> command = new ArrayList<>(List.of("env", "-C", "/"));
+        if (isRoot()) {
+            command.addAll(List.of("setpriv", "--reuid", NOBODY, "--clear-groups"));
+        }
+        command.add(program().toString());
+        Stream.of(arguments).map(String::valueOf).forEach(command::add);
+        return start(command);
+    }
+
+    @Test
+    void it_runs_a_server_and_commands() throws Exception {
+        int http = Ports.free();
+        int clients = Ports.free();
+        try (Program server =
+                latchkey("server", "--data-dir", home.resolve("data"), "--client-port", clients, "--http-port", http)) {
+            server.awaitSaid("is accepting clients");
+            String api = "localhost:" + http;
+            end(latchkey("put", "app/greeting", "hello", "--api", api));
+            assertThat(end(latchkey("get", "app/greeting", "--api", api))).isEqualTo("hello\n");
+            String readsNothing = "exec '%s' lock it --server localhost:%d -- wc -c <&-".formatted(program(), clients);
+            assertThat(run("sh", "-c", readsNothing).strip()).isEqualTo("0");
+            server.terminate();
+            assertThat(server.awaitEnd()).isIn(0, 143);
+        }
+    }
+
+    /** As after a first start by the wrong user. */
+    @Test
+    void who_may_not_open_the_data_is_told_whose_they_are() throws Exception {
+        assumeTrue(isRoot());
+        Path data = Files.createDirectory(home.resolve("of-root"));
+        Files.setOwner(data, Files.getOwner(home));
+        Files.createFile(data.resolve("latchkey.lock"));
+        try (Program server =
+                latchkey("server", "--data-dir", data, "--client-port", Ports.free(), "--http-port", Ports.free())) {
+            assertThat(server.awaitEnd()).isEqualTo(1);
+            assertThat(server.said()).contains("latchkey.lock: permission denied, the file is owned by root", "chown");
+        }
+    }
+
+    /** As after an update of Java that has removed the old one. */
+    @Test
+    void a_java_that_is_gone_is_named() throws Exception {
+        List<String> command = List.of(program().toString(), "--version");
+        try (Program program = Program.start(dir.resolve("gone"), command, Map.of("JAVA_HOME", "/opt/gone"))) {
+            assertThat(program.awaitEnd()).isEqualTo(1);
+            assertThat(program.said()).contains("/opt/gone/bin/java not found", "JAVA_HOME");
+        }
+    }
+
+    @Test
+    void it_runs_dev_whose_data_is_at_home_since_it_may_not_be_here() throws Exception {
+        try (Program dev = latchkey("dev", "--client-port", Ports.free(), "--http-port", Ports.free())) {
+            dev.awaitSaid("Ctrl-C stops the server");
+            assertThat(dev.said()).contains(program() + " put app/greeting hello");
+            if (!isRoot() && Files.isWritable(Path.of("/"))) {
+                return; // the same user, who may
+            }
+            assertThat(home.resolve(".latchkey/nodes-1")).isDirectory();
+        }
+    }
+
+    /** Else nobody could check that a package was made of the sources that it names. */
+    @Test
+    void nothing_in_it_tells_when_it_was_built() throws Exception {
+        Instant release = Files.getLastModifiedTime(unpacked.resolve("LICENSE")).toInstant();
+        assertThat(release).isBefore(Files.getLastModifiedTime(archive()).toInstant());
+        try (Stream<Path> files = Files.walk(unpacked)) {
+            assertThat(files.filter(file ->
+                            Files.isRegularFile(file) && !file.toString().endsWith(".jsa")))
+                    .allSatisfy(
+                            file -> assertThat(Files.getLastModifiedTime(file).toInstant())
+                                    .isEqualTo(release));
+        }
+        try (JarFile jar = new JarFile(unpacked.resolve("lib/latchkey.jar").toFile())) {
+            // libraries keep their own times; those of a jar are local ones
+            long latest = release.plus(Duration.ofDays(1)).toEpochMilli();
+            assertThat(jar.stream()).allMatch(entry -> entry.getTime() <= latest);
+        }
+    }
+
+    @Test
+    void it_tells_how_to_use_it_and_under_which_licences_all_of_it_is() throws Exception {
+        assertThat(end(latchkey("--help"))).contains("latchkey dev", "Examples:");
+        assertThat(unpacked.resolve("README.txt")).content().contains("bin/latchkey dev");
+        assertThat(unpacked.resolve("conf/latchkey.yaml")).isNotEmptyFile();
+        assertThat(unpacked.resolve("LICENSE")).content().contains("END OF TERMS AND CONDITIONS");
+        for (String licence :
+                List.of("README.txt", "BSD-3-Clause.txt", "EPL-2.0.txt", "MIT.txt", "admin-ui/LICENSES.txt")) {
+            assertThat(unpacked.resolve("licenses").resolve(licence)).isNotEmptyFile();
+        }
+        assertThat(unpacked.resolve("licenses/jackson-core/META-INF/Schubfach-LICENSE"))
+                .isNotEmptyFile();
+    }
+}

@@ -1,0 +1,322 @@
+package io.latchkey.testing.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.latchkey.client.AcquireOptions;
+import io.latchkey.client.LockClient;
+import io.latchkey.client.LockLease;
+import io.latchkey.client.testing.Ports;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
+import org.apache.curator.framework.CuratorFramework;
+import org.apache.curator.framework.CuratorFrameworkFactory;
+import org.apache.curator.retry.RetryForever;
+import org.apache.zookeeper.CreateMode;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The command line as a shell uses it: a process for each command, where the test is not about more of the same. */
+class CommandsIT {
+    @TempDir
+    static Path dir;
+
+    private static Cluster cluster;
+    private static Shell shell;
+
+    @BeforeAll
+    static void start() {
+        cluster = Cluster.started(dir, 1);
+        shell = new Shell(dir, cluster);
+    }
+
+    @AfterAll
+    static void stop() {
+        cluster.close();
+    }
+
+    @Test
+    @Tag("access-70")
+    void a_backup_passes_through_other_programs() throws Exception {
+        Path restored = dir.resolve("restored");
+        // gzip for a program that encrypts
+        String script = "\"$@\" | gzip | gzip -d | \"$1\" \"$2\" \"$3\" restore - --data-dir " + restored;
+        try (Program saved = shell.within(script, "backup", "-")) {
+            assertThat(saved.awaitEnd()).as(saved.said()).isZero();
+            assertThat(saved.said()).contains(" into " + restored);
+        }
+    }
+
+    @Test
+    void a_value_is_put_got_listed_rolled_back_and_removed() throws Exception {
+        assertThat(shell.run("put", "it/greeting", "hello", "--author", "李雷", "-m", "first"))
+                .satisfies(ended -> {
+                    assertThat(ended.exitCode()).isZero();
+                    assertThat(ended.said()).isEqualTo("it/greeting version 1\n");
+                });
+        assertThat(shell.here("get", "it/greeting")).isEqualTo(new Ended(0, "hello\n"));
+        assertThat(shell.run("put", "it/greeting", "你好", "--if-version", "7").exitCode())
+                .isEqualTo(4);
+        assertThat(shell.here("put", "it/greeting", "你好", "--if-version", "1").exitCode())
+                .isZero();
+        assertThat(shell.run("get", "it/greeting")).isEqualTo(new Ended(0, "你好\n"));
+        assertThat(shell.run("ls", "it").said()).contains("it/greeting  2");
+        assertThat(shell.here("history", "it/greeting").said()).contains("李雷", "first");
+        assertThat(shell.run("history", "it/greeting", "--diff", "1", "2").said())
+                .contains("-hello", "+你好");
+        assertThat(shell.run("rollback", "it/greeting", "1").said()).contains("version 3");
+        assertThat(shell.here("get", "it/greeting").said()).isEqualTo("hello\n");
+        assertThat(shell.run("rm", "it/greeting").exitCode()).isZero();
+        Ended gone = shell.here("get", "it/greeting");
+        assertThat(gone.exitCode()).isEqualTo(3);
+        assertThat(gone.said()).hasLineCount(1).contains("rollback to version 3");
+        assertThat(shell.here("ls", "it", "--deleted").said())
+                .contains("it/greeting")
+                .contains("ROLLBACK TO");
+        assertThat(shell.here("ls", "it/other", "--deleted")).isEqualTo(new Ended(0, ""));
+        assertThat(shell.here("ls", "--deleted").exitCode()).isEqualTo(2);
+    }
+
+    @Test
+    void a_namespace_is_removed_when_it_has_no_keys() throws Exception {
+        assertThat(shell.here("put", "tpyo/greeting", "hello").exitCode()).isZero();
+        assertThat(shell.here("rm", "tpyo")).satisfies(refused -> {
+            assertThat(refused.exitCode()).isEqualTo(4);
+            assertThat(refused.said()).contains("contains key 'greeting'");
+        });
+        assertThat(shell.here("rm", "tpyo/greeting").exitCode()).isZero();
+        assertThat(shell.here("rm", "tpyo", "--if-version", "1").exitCode()).isEqualTo(2);
+        assertThat(shell.here("rm", "tpyo")).isEqualTo(new Ended(0, "tpyo deleted\n"));
+        assertThat(shell.here("ls").said()).doesNotContain("tpyo");
+    }
+
+    @Test
+    void any_version_of_a_binary_value_can_be_saved() throws Exception {
+        Path key = Files.write(dir.resolve("key"), new byte[] {0, -1, 7});
+        Path old = dir.resolve("old");
+        assertThat(shell.here("put", "it/binary", "--file", key.toString()).exitCode())
+                .isZero();
+        assertThat(shell.here("put", "it/binary", "text").exitCode()).isZero();
+        assertThat(shell.here("rm", "it/binary").exitCode()).isZero();
+        String save = "latchkey history it/binary --version 1 --file FILE";
+        assertThat(shell.here("history", "it/binary", "--version", "1").said()).contains(save);
+        assertThat(shell.here("history", "it/binary", "--diff", "1", "2").said())
+                .contains(save);
+        assertThat(shell.here("history", "it/binary", "--version", "1", "--file", old.toString()))
+                .isEqualTo(new Ended(0, ""));
+        assertThat(old).hasSameBinaryContentAs(key);
+        assertThat(shell.here("history", "it/binary", "--version", "3").said()).contains("is a deletion");
+        assertThat(shell.here("history", "it/binary", "--version", "9").said())
+                .contains("does not exist", "latchkey history it/binary");
+        assertThat(shell.here("get", "none/at/all").said())
+                .contains("namespace 'none' not found", "latchkey ls")
+                .doesNotContain("/api/");
+    }
+
+    @Test
+    void watch_shows_changes_as_they_come_and_goes_on_after_a_restart() throws Exception {
+        assertThat(shell.here("put", "watched/seed", "0").exitCode()).isZero();
+        try (Program watch = shell.begin("watch", "watched")) {
+            watch.awaitSaid("watching watched; press Ctrl-C to stop");
+            shell.here("put", "watched/now", "1");
+            watch.awaitSaid("watched/now");
+            cluster.kill(IntStream.of(1));
+            cluster.startAll();
+            assertThat(shell.run("put", "watched/after", "2").exitCode()).isZero();
+            watch.awaitSaid("watched/after");
+            watch.interrupt();
+            assertThat(watch.awaitEnd()).isEqualTo(130);
+        }
+    }
+
+    @Test
+    void sync_says_what_it_waits_for() throws Exception {
+        try (Program sync =
+                shell.begin("sync", "followed", dir.resolve("followed").toString())) {
+            sync.awaitSaid("followed has no keys yet; watching for changes, press Ctrl-C to stop");
+            shell.here("put", "followed/site.conf", "1");
+            sync.awaitSaid("site.conf");
+        }
+    }
+
+    @Test
+    void results_that_can_not_be_written_are_no_success() throws Exception {
+        assertThat(shell.here("put", "unread/a", "0").exitCode()).isZero();
+        try (Program full = shell.within("\"$@\" >/dev/full; echo code=$?", "get", "unread/a")) {
+            full.awaitSaid("code=1");
+            assertThat(full.said()).contains("cannot write to standard output: ");
+        }
+        try (Program closed = shell.within("{ \"$@\"; echo code=$? >&2; } | head -n 1", "watch", "unread")) {
+            Waiting.until("it hears that nobody reads any more", closed::said, () -> {
+                shell.here("put", "unread/a", "1");
+                return closed.said().contains("code=");
+            });
+            assertThat(closed.said()).contains("code=141").doesNotContain("could not");
+        }
+    }
+
+    @Test
+    void the_shell_completes_namespaces_and_keys() throws Exception {
+        for (String key : List.of("shop/pool.max", "shop/pool.min", "shop/$(exit 3)", "show/a")) {
+            assertThat(shell.here("put", key, "0").exitCode()).isZero();
+        }
+        String script = """
+                latchkey() { "$java" -jar "$jar" "$@"; }
+                source <(latchkey completion bash)
+                for word in sho shop/pool 'shop/$'; do
+                  COMP_WORDS=(latchkey get "$word") COMP_CWORD=2
+                  _latchkey_complete
+                  echo "${COMPREPLY[@]}"
+                done
+                """;
+        Map<String, String> environment =
+                Map.of("LATCHKEY_API", cluster.api(1), "java", Program.java(), "jar", Program.JAR.toString());
+        try (Program bash = Program.start(dir.resolve("bash"), List.of("bash", "-c", script), environment)) {
+            assertThat(bash.awaitEnd()).isZero();
+            assertThat(bash.said().lines())
+                    .containsExactly("shop/ show/", "shop/pool.max shop/pool.min", "shop/\\$\\(exit\\ 3\\)");
+        }
+    }
+
+    @Test
+    void locks_shows_holders_and_queues_and_follows_them() throws Exception {
+        assertThat(shell.here("locks", "it/nobody"))
+                .isEqualTo(new Ended(0, "'it/nobody' is free: it has no holder and no waiters\n"));
+        try (Program watch = shell.begin("locks", "it/seen", "--watch")) {
+            watch.awaitSaid("'it/seen' is free");
+            followHolderAndWaiter(watch);
+            Waiting.until("it sees the end", watch::said, () -> watch.said().endsWith("and no waiters\n"));
+        }
+    }
+
+    private void followHolderAndWaiter(Program watch) throws Exception {
+        try (LockClient one = Patient.lockClient(cluster.server(1));
+                LockClient two = Patient.lockClient(cluster.server(1));
+                LockLease holder = one.lock("it/seen").acquire()) {
+            String token = String.valueOf(holder.token().zxid());
+            watch.awaitSaid(token);
+            var waiter = two.lock("it/seen").acquireAsync(AcquireOptions.waitForever());
+            watch.awaitSaid("\n1 ");
+            String seen = shell.run("locks", "it/seen").said();
+            assertThat(seen.lines().toList().get(1)).startsWith("holds").contains(token, "mutex");
+            assertThat(seen.lines()).anyMatch(line -> line.startsWith("1 "));
+            assertThat(shell.here("locks").said()).containsPattern("it/seen +lock +\\S+@\\S+ +\\S+ \\S+ +1");
+            assertThat(shell.here("locks", "/locks/it/seen", "-o", "json").said())
+                    .contains("\"waiting\" : 1");
+            holder.close();
+            Waiting.get(waiter).close();
+        }
+    }
+
+    @Test
+    void locks_tells_of_deadlocks() throws Exception {
+        assertThat(shell.here("locks", "--deadlocks")).isEqualTo(new Ended(0, "no deadlocks\n"));
+        try (LockClient one = Patient.lockClient(cluster.server(1));
+                LockClient two = Patient.lockClient(cluster.server(1));
+                LockLease first = one.lock("it/x").acquire();
+                LockLease second = two.lock("it/y").acquire()) {
+            var unusedOne = one.lock("it/y").acquireAsync(AcquireOptions.waitForever());
+            var unusedTwo = two.lock("it/x").acquireAsync(AcquireOptions.waitForever());
+            AtomicReference<String> said = new AtomicReference<>("");
+            Waiting.until("it is told", said::get, () -> {
+                said.set(shell.here("locks", "--deadlocks").said()); // from the older session on, whichever that is
+                return said.get().contains(" holds it/x and waits for it/y")
+                        && said.get().contains(" holds it/y and waits for it/x");
+            });
+            assertThat(shell.here("locks").said()).contains("1 possible deadlock");
+            assertThat(shell.here("status").said()).contains("WARNING: server 1: possible deadlock: ");
+            first.ensureValid();
+            second.ensureValid();
+        }
+    }
+
+    @Test
+    void who_holds_a_lock_or_leads_reads_that_kazoo_came() throws Exception {
+        String command = "echo held; " + Shell.UNTIL_ENDED;
+        try (Program holder = shell.begin("lock", "it/kazoo", "--", "sh", "-c", command);
+                Program leader = shell.begin("elect", "it-kazoo", "--", "sh", "-c", command);
+                CuratorFramework kazoo = CuratorFrameworkFactory.newClient(cluster.server(1), new RetryForever(100))) {
+            holder.awaitSaid("held");
+            leader.awaitSaid("held");
+            kazoo.start();
+            for (String queue : List.of("/locks/it/kazoo", "/elections/it-kazoo")) {
+                kazoo.create().withMode(CreateMode.EPHEMERAL_SEQUENTIAL).forPath(queue + "/6ce2149b__lock__");
+            }
+            holder.awaitSaid("kazoo client also uses /locks/it/kazoo");
+            leader.awaitSaid("kazoo client also uses /elections/it-kazoo");
+        }
+    }
+
+    @Test
+    @Tag("trap-20")
+    void a_lock_is_taken_away_with_a_reason_and_its_holder_hears_of_it() throws Exception {
+        try (Program holder = shell.begin("lock", "it/forced", "--", "sh", "-c", "echo held; " + Shell.UNTIL_ENDED)) {
+            holder.awaitSaid("held");
+            assertThat(shell.here("locks", "it/forced", "--force-release", "--yes")
+                            .exitCode())
+                    .as("without a reason")
+                    .isEqualTo(2);
+            assertThat(shell.here(
+                                    "locks",
+                                    "it/forced",
+                                    "--force-release",
+                                    "--reason",
+                                    "why not",
+                                    "--token",
+                                    "7",
+                                    "--yes")
+                            .exitCode())
+                    .as("another token than the holder's")
+                    .isEqualTo(3);
+            assertThat(holder.running()).isTrue();
+            Ended forced = shell.run(
+                    "locks",
+                    "it/forced",
+                    "--force-release",
+                    "--reason",
+                    "its host is gone",
+                    "--author",
+                    "Ann",
+                    "--yes");
+            assertThat(forced).satisfies(ended -> {
+                assertThat(ended.exitCode()).isZero();
+                assertThat(ended.said()).contains("force-released it/forced");
+            });
+            assertThat(holder.awaitEnd()).isEqualTo(7);
+            assertThat(holder.said()).contains("LOST the lock it/forced (ENTRY_REMOVED)");
+            assertThat(Stock.children(cluster.server(1), "/latchkey/forced-releases"))
+                    .hasSize(1);
+            assertThat(shell.here("locks", "it/forced", "--force-release", "--reason", "again", "--yes")
+                            .exitCode())
+                    .isEqualTo(3);
+        }
+    }
+
+    @Test
+    void status_tells_who_leads() throws Exception {
+        Ended status = shell.run("status");
+        assertThat(status.exitCode()).isZero();
+        assertThat(status.said()).contains("leader", cluster.api(1), "yes");
+        assertThat(shell.here("status", "-o", "json").said()).contains("\"serving\" : true");
+    }
+
+    @Test
+    void a_key_that_is_not_there_and_a_node_that_is_not_there_differ() throws Exception {
+        assertThat(shell.here("get", "it/none")).satisfies(none -> {
+            assertThat(none.exitCode()).isEqualTo(3);
+            assertThat(none.said()).as("a command, no address of the HTTP API").endsWith("; see latchkey ls\n");
+        });
+        Path output = dir.resolve("nobody");
+        try (Program get =
+                Program.latchkey(output, List.of("get", "a/b", "--api", "http://127.0.0.1:" + Ports.free()))) {
+            assertThat(get.awaitEnd()).isEqualTo(5);
+            assertThat(get.said()).hasLineCount(1).contains("bin/latchkey dev");
+        }
+    }
+}

@@ -1,0 +1,169 @@
+package io.latchkey.testing.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.latchkey.client.testing.Ports;
+import io.latchkey.client.testing.Repository;
+import io.latchkey.client.testing.Tools;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Runs the commands of the production deployment page. Each host is a directory with its own ports, and this test stands
+ * in for apt and systemd, which the package tests cover.
+ */
+@Tag("e2e")
+class DeploymentIT {
+    private static final Path PAGE = Repository.ROOT.resolve("docs/run/deployment.md");
+    private static final Pattern STEP =
+            Pattern.compile("(?ms)^\\*\\*On (your workstation|each server|one server)\\*\\*.*?^```sh\n(.*?)^```");
+    private static final Pattern ADDRESS = Pattern.compile("([abc]\\.example|localhost):(\\d+)");
+    private static final Pattern PORT_SETTING = Pattern.compile("(?m)(?<=[pP]ort: )\\d+$");
+    private static final List<String> HOSTS = List.of("a.example", "b.example", "c.example");
+
+    /** Runs commands without root, and answers password prompts. */
+    private static final String PRELUDE = """
+            sudo() { case $1 in apt | systemctl) ;; *) "$@" ;; esac; }
+            latchkey() {
+              case $* in
+                "users add "* | "login "*) command latchkey "$@" --password-file "$HOME/password" ;;
+                *) command latchkey "$@" ;;
+              esac
+            }
+            """;
+
+    @TempDir
+    Path dir;
+
+    private final Map<String, Integer> ports = new HashMap<>();
+    private final Map<String, Program> servers = new HashMap<>();
+
+    @AfterEach
+    void stopServers() {
+        servers.values().forEach(Program::close);
+    }
+
+    @Test
+    void the_page_deploys_a_secured_cluster_that_survives_a_server_failure() throws Exception {
+        List.of("openssl", "curl").forEach(Tools::require);
+        Files.writeString(dir.resolve("password"), "correct horse battery");
+        List<MatchResult> steps = STEP.matcher(Files.readString(PAGE)).results().toList();
+        assertThat(steps).hasSameSizeAs(Pages.blocks(PAGE).toList());
+        StringBuilder exports = new StringBuilder();
+        String output = "";
+        for (MatchResult step : steps) {
+            String commands = step.group(2);
+            switch (step.group(1)) {
+                case "each server" -> onEachServer(commands);
+                case "one server" -> onServer(HOSTS.get(0), commands);
+                default -> {
+                    output = onWorkstation(exports + commands);
+                    commands.lines()
+                            .filter(line -> line.startsWith("export "))
+                            .forEach(line -> exports.append(line).append('\n'));
+                }
+            }
+        }
+        assertThat(output).contains("lock acquired");
+
+        assertThat(onWorkstation(exports + """
+                        latchkey access status
+                        curl -s --cacert ca.crt https://b.example:8080/api/v1/namespaces
+                        LATCHKEY_LOGIN_FILE=none latchkey lock x --server b.example:2281 --tls -- true || echo "anonymous lock failed"
+                        """)).contains("sign-in-required", "anonymous lock failed");
+
+        servers.get(HOSTS.get(0)).kill();
+        HOSTS.subList(1, HOSTS.size()).forEach(this::awaitReady);
+        String verification =
+                steps.get(steps.size() - 1).group(2).replace("latchkey status", "latchkey status || [ $? = 5 ]");
+        assertThat(onWorkstation(exports + verification)).contains("lock acquired");
+    }
+
+    private void onEachServer(String commands) throws Exception {
+        for (String host : HOSTS) {
+            onServer(host, commands);
+            if (commands.contains("systemctl restart")) {
+                servers.get(host).terminate();
+                servers.get(host).awaitEnd();
+                start(host);
+                awaitReady(host);
+            } else if (commands.contains("systemctl start")) {
+                start(host);
+            }
+        }
+        HOSTS.forEach(this::awaitReady);
+    }
+
+    private void start(String host) {
+        Path config = dir.resolve(host).resolve("etc/latchkey/latchkey.yaml");
+        servers.put(
+                host, Program.latchkey(dir.resolve(host + ".log"), List.of("server", "--config", config.toString())));
+    }
+
+    private void awaitReady(String host) {
+        String probe = "https://localhost:" + port(host, "8080") + "/readyz";
+        Waiting.until(
+                host + " is ready",
+                servers.get(host)::said,
+                () -> new ProcessBuilder(
+                                        "curl",
+                                        "-sf",
+                                        "--cacert",
+                                        dir.resolve("ca.crt").toString(),
+                                        probe)
+                                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                                .start()
+                                .waitFor()
+                        == 0);
+    }
+
+    private int port(String host, String documented) {
+        return ports.computeIfAbsent(host + ":" + documented, key -> Ports.free());
+    }
+
+    private void onServer(String host, String commands) throws Exception {
+        Path root = dir.resolve(host);
+        for (String packaged : List.of("etc", "var/lib", "var/log")) {
+            Files.createDirectories(root.resolve(packaged).resolve("latchkey"));
+        }
+        String local = PORT_SETTING
+                .matcher(commands)
+                .replaceAll(port -> String.valueOf(port(host, port.group())))
+                .replace("id: 1", "id: " + (HOSTS.indexOf(host) + 1))
+                .replace(" -g latchkey", "")
+                .replaceAll("(?<= )/(etc|var)/", root + "/$1/")
+                // a busy test machine must not look like a failed peer
+                .replace("\nEND\n", "\nengine: {syncLimitMs: 20000}\nEND\n");
+        run(root, host, local);
+    }
+
+    private String onWorkstation(String commands) throws Exception {
+        return run(dir, "localhost", commands);
+    }
+
+    private String run(Path directory, String self, String commands) throws IOException, InterruptedException {
+        String script = ADDRESS.matcher(commands)
+                .replaceAll(address -> "localhost:"
+                        + port(address.group(1).equals("localhost") ? self : address.group(1), address.group(2)));
+        Map<String, String> environment = Map.of(
+                "HOME", dir.toString(),
+                "LATCHKEY_LOGIN_FILE", dir.resolve("login").toString(),
+                "PATH", Repository.DISTRIBUTION.resolve("bin") + File.pathSeparator + System.getenv("PATH"));
+        List<String> shell = List.of("bash", "-ec", "cd \"$1\"\n" + PRELUDE + script, "bash", directory.toString());
+        try (Program program = Program.start(Files.createTempFile(dir, "shell", ".log"), shell, environment)) {
+            assertThat(program.awaitEnd()).as("%s%n%s", script, program.said()).isZero();
+            return program.said();
+        }
+    }
+}

@@ -1,0 +1,98 @@
+package io.latchkey.testing.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.latchkey.client.testing.Ports;
+import io.latchkey.client.testing.Repository;
+import io.latchkey.client.testing.Tools;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Samples of what keeps former holders from writing, and of locks without any client of ours. */
+@Tag("e2e")
+class FencingSamplesIT {
+    private static final Path LOCK_WITH_CURL = Repository.ROOT.resolve("samples/src/main/shell/lock-with-curl.sh");
+    /** Longer than anybody waits here. */
+    private static final String LONG = "600";
+
+    @TempDir
+    static Path dir;
+
+    private static Cluster cluster;
+
+    @BeforeAll
+    static void start() {
+        cluster = Cluster.started(dir, 1);
+    }
+
+    @AfterAll
+    static void stop() {
+        cluster.close();
+    }
+
+    private static Program sample(String output, String... arguments) {
+        return Program.sample(dir.resolve(output), cluster.server(1), arguments);
+    }
+
+    @Test
+    void a_frozen_holder_that_lost_its_lock_is_refused_by_the_database() throws Exception {
+        try (Program sample = sample("fence", "fence", "--session", "8")) {
+            sample.awaitSaid("worker-1 has checked that it holds the lock");
+            sample.awaitSaid("worker-2 has written");
+            sample.awaitSaid("worker-1 was rejected");
+            sample.awaitSaid("the balance is 70, last written by worker-2");
+            assertThat(sample.awaitEnd()).isZero();
+        }
+    }
+
+    @Test
+    void a_write_after_the_end_of_a_hold_is_refused_by_the_servers() throws Exception {
+        try (Program sample = sample("guard", "guard", "--seconds", "6")) {
+            sample.awaitSaid("written: step 1");
+            sample.awaitSaid("LOST: MAX_HOLD");
+            sample.awaitSaid("REJECTED by the server");
+            assertThat(sample.awaitEnd()).isZero();
+        }
+    }
+
+    private static Program shell(String name, String... arguments) {
+        Tools.require("curl");
+        List<String> command = new ArrayList<>(List.of("sh", LOCK_WITH_CURL.toString()));
+        command.addAll(List.of(arguments));
+        return Program.start(dir.resolve(name), command, Map.of());
+    }
+
+    @Test
+    void curl_alone_holds_a_lock() throws Exception {
+        try (Program first = shell("curl-1", "it/curl", "3", cluster.api(1))) {
+            first.awaitSaid("lock acquired. Fencing token: ");
+            try (Program second = shell("curl-2", "it/curl", "0", "http://127.0.0.1:" + Ports.free(), cluster.api(1))) {
+                second.awaitSaid("acquiring lock");
+                second.awaitSaid("lock acquired");
+                assertThat(first.awaitEnd()).isZero();
+                assertThat(first.said()).contains("released: true");
+                assertThat(second.awaitEnd()).isZero();
+            }
+        }
+    }
+
+    @Test
+    void curl_alone_sees_that_its_lock_was_taken_away() throws Exception {
+        try (Program holder = shell("curl-3", "it/taken", LONG, cluster.api(1))) {
+            holder.awaitSaid("lock acquired. Fencing token: ");
+            String queue = "/locks/it/taken";
+            Stock.remove(
+                    cluster.server(1),
+                    queue + "/" + Stock.children(cluster.server(1), queue).get(0));
+            assertThat(holder.awaitEnd()).isEqualTo(1);
+            assertThat(holder.said()).contains("LOST: ");
+        }
+    }
+}

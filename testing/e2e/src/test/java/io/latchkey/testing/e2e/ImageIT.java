@@ -1,0 +1,81 @@
+package io.latchkey.testing.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.latchkey.client.testing.Ports;
+import io.latchkey.client.testing.Repository;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.ZooDefs.Ids;
+import org.apache.zookeeper.ZooKeeper;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The image for containers, made and run without Docker, where root can make a copy of this machine for it. */
+@Tag("e2e")
+class ImageIT {
+    private static final Path SCRIPT = Path.of("src/test/resources/package/image.sh");
+    private static final int NO_COPY = 77;
+    /** What Java ends with at SIGTERM. */
+    private static final int TERMINATED = 143;
+
+    @TempDir
+    Path dir;
+
+    @Test
+    void a_server_of_the_image_needs_no_more_than_its_volume() throws Exception {
+        assumeTrue(
+                System.getProperty("user.name").equals("root") && Files.isExecutable(Path.of("/usr/bin/unshare")),
+                "needs root on Linux");
+        int port = Ports.free();
+        Map<String, String> environment = Map.of(
+                "JAVA_HOME",
+                System.getProperty("java.home"),
+                "LATCHKEY_CLIENT_PORT",
+                String.valueOf(port),
+                "LATCHKEY_HTTP_PORT",
+                "0",
+                "LATCHKEY_JAVA_OPTS",
+                "-XX:TieredStopAtLevel=1");
+        List<String> command = List.of(
+                "unshare",
+                "--mount",
+                "sh",
+                SCRIPT.toString(),
+                archive().toString(),
+                Files.createDirectory(dir.resolve("copy")).toString());
+        try (Program server = Program.start(dir.resolve("output"), command, environment)) {
+            Waiting.until(
+                    "it serves or ends",
+                    server::said,
+                    () -> server.said().contains("is accepting clients") || !server.running());
+            assumeTrue(server.running() || server.awaitEnd() != NO_COPY, "no copy of this machine can be made");
+            server.awaitSaid("data in /var/lib/latchkey/data");
+            try (ZooKeeper client = Stock.connect("127.0.0.1:" + port)) {
+                client.create("/written", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+            }
+            server.terminate();
+            assertThat(server.awaitEnd()).as(server.said()).isEqualTo(TERMINATED);
+            assertThat(server.said().lines().filter(ImageIT::isComplaint)).isEmpty();
+        }
+    }
+
+    /** On a busy machine a thread may stand still for long, which says nothing of the image. */
+    private static boolean isComplaint(String line) {
+        return (line.contains(" WARN ") || line.contains(" ERROR ")) && !line.contains(" BlockedThreadChecker ");
+    }
+
+    private static Path archive() throws Exception {
+        try (Stream<Path> files = Files.list(Repository.DISTRIBUTION.resolve("target"))) {
+            return files.filter(file -> file.toString().endsWith(".tar.gz"))
+                    .findFirst()
+                    .orElseThrow();
+        }
+    }
+}

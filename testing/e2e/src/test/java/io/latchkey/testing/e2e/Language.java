@@ -1,0 +1,98 @@
+package io.latchkey.testing.e2e;
+
+import static io.latchkey.client.testing.Repository.ROOT;
+
+import io.latchkey.client.testing.Tools;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** A language for which there is a library over HTTP and a page with programs, and what runs them. */
+enum Language {
+    PYTHON("python", "python", "py", "python3", """
+            with Lock("taken/1") as lock:
+                print("has it", flush=True)
+                input()
+                lock.keep_alive()
+                print("has it still" if lock.valid() else "lost it")
+            """),
+    NODE("node", "js", "mjs", "node", """
+            await withLock("taken/1", async (lock) => {
+              console.log("has it");
+              await new Promise((done) => process.stdin.once("data", done));
+              process.stdin.destroy();
+              await lock.keepAlive();
+              console.log(lock.valid() ? "has it still" : "lost it");
+            });
+            """);
+
+    private final String folder;
+    private final String fence;
+    private final String suffix;
+    private final String interpreter;
+    private final String looks;
+
+    Language(String folder, String fence, String suffix, String interpreter, String looks) {
+        this.folder = folder;
+        this.fence = fence;
+        this.suffix = suffix;
+        this.interpreter = interpreter;
+        this.looks = looks;
+    }
+
+    /** The first program, which looks whether it has its lock, once somebody presses Enter. */
+    String looking() throws IOException {
+        String program = program(0);
+        String use = "\n" + looks.substring(0, looks.indexOf('('));
+        return program.substring(0, program.indexOf(use) + 1) + looks;
+    }
+
+    /** One of the programs on the page that need nothing beside them. */
+    String program(int place) throws IOException {
+        return shown(fence, place);
+    }
+
+    /** One of those that use the library. */
+    String example(int place) throws IOException {
+        return shown(suffix, place);
+    }
+
+    private String shown(String fence, int place) throws IOException {
+        return Pattern.compile("(?s)```" + fence + "\n(.*?)```")
+                .matcher(Files.readString(ROOT.resolve("docs/use").resolve(folder + ".md")))
+                .results()
+                .map(found -> found.group(1))
+                .toList()
+                .get(place);
+    }
+
+    /** Runs a program that finds the library. */
+    Program start(Path dir, String name, String program, String... arguments) throws IOException {
+        Tools.require(interpreter);
+        Path library = ROOT.resolve("integrations").resolve(folder);
+        Path installed = dir.resolve("node_modules/latchkey");
+        if (this == NODE && !Files.exists(installed)) {
+            Files.createDirectories(installed);
+            for (String part : List.of("package.json", "latchkey.mjs")) {
+                Files.copy(library.resolve(part), installed.resolve(part));
+            }
+        }
+        Path file = Files.writeString(dir.resolve(name + "." + suffix), program);
+        List<String> command = Stream.concat(Stream.of(interpreter, file.toString()), Stream.of(arguments))
+                .toList();
+        Map<String, String> environment =
+                Map.of("PYTHONPATH", library.toString(), "PYTHONDONTWRITEBYTECODE", "1", "PYTHONUNBUFFERED", "1");
+        return Program.start(dir.resolve(file.getFileName() + ".out"), command, environment);
+    }
+
+    /** Runs a program that does with the library what it is told. */
+    Program driver(Path dir, String servers, int sessionSeconds) throws IOException {
+        try (var driver = Language.class.getResourceAsStream("driver." + suffix)) {
+            return start(dir, "driver", new String(driver.readAllBytes()), servers, String.valueOf(sessionSeconds));
+        }
+    }
+}

@@ -1,0 +1,128 @@
+package io.latchkey.testing.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.latchkey.client.AcquireOptions;
+import io.latchkey.client.ConfigClient;
+import io.latchkey.client.LockClient;
+import io.latchkey.client.LockLease;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.EnumMap;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The libraries for other languages go on at another server when theirs freezes or dies. All of them run at once. */
+@OnThreeServers
+@Tag("e2e")
+class LibrariesIT {
+    /** Long enough to find another server on a busy machine. */
+    private static final int SESSION_SECONDS = 30;
+
+    @TempDir
+    Path dir;
+
+    private final Map<Language, Program> drivers = new EnumMap<>(Language.class);
+    private Cluster cluster;
+    /** Whom they ask at first; a follower, since the others would wait long for a leader that is only silent. */
+    private int asked;
+
+    private int leader;
+
+    @BeforeEach
+    void start(Cluster shared) throws IOException {
+        cluster = shared;
+        leader = cluster.leader();
+        asked = leader % 3 + 1;
+        String servers = cluster.api(asked) + "," + cluster.api(asked % 3 + 1) + "," + cluster.api(leader);
+        for (Language language : Language.values()) {
+            drivers.put(language, language.driver(dir, servers, SESSION_SECONDS));
+        }
+    }
+
+    @AfterEach
+    void stop() {
+        drivers.values().forEach(Program::close);
+    }
+
+    /** Tells each to do something with a name of its own, and waits until it says so. */
+    private void all(String command, String answer) throws IOException {
+        tell(command);
+        drivers.forEach((language, driver) -> driver.awaitSaid(answer + " " + language));
+    }
+
+    private void tell(String command) throws IOException {
+        for (Map.Entry<Language, Program> each : drivers.entrySet()) {
+            each.getValue().tell(command + " " + each.getKey());
+        }
+    }
+
+    @Test
+    void a_lock_is_kept_by_another_server_when_theirs_freezes() throws Exception {
+        all("lock", "has");
+        cluster.program(asked).freeze();
+        try (LockClient java = Patient.lockClient(cluster.server(leader))) {
+            all("renewed", "renewed");
+            for (Language language : Language.values()) {
+                assertThat(java.lock(language.name()).tryAcquire()).isEmpty();
+            }
+            all("release", "released");
+            for (Language language : Language.values()) {
+                assertThat(java.lock(language.name()).tryAcquire()).isPresent();
+            }
+        } finally {
+            cluster.program(asked).thaw();
+        }
+    }
+
+    @Test
+    void places_in_queues_and_views_outlive_their_server() throws Exception {
+        tell("view");
+        drivers.values().forEach(driver -> driver.awaitSaid("{}"));
+        try (LockClient java = Patient.lockClient(cluster.server(leader));
+                ConfigClient config = ConfigClient.sharing(java)) {
+            Map<Language, LockLease> held = new EnumMap<>(Language.class);
+            for (Language language : Language.values()) {
+                held.put(language, java.lock(language.name()).acquire());
+            }
+            tell("lock");
+            for (Language language : Language.values()) {
+                Waiting.until(
+                        "it waits", () -> java.lock(language.name()).inspect().size() == 2);
+            }
+            cluster.program(asked).kill();
+            for (Language language : Language.values()) {
+                var behind = java.lock(language.name()).acquireAsync(AcquireOptions.waitForever());
+                held.get(language).close();
+                drivers.get(language).awaitSaid("has " + language);
+                assertThat(behind.toCompletableFuture()).isNotDone();
+                config.publish(language + "/pool.max", "30")
+                        .toCompletableFuture()
+                        .join();
+                drivers.get(language).awaitSaid("\"30\"");
+            }
+        }
+    }
+
+    @Test
+    void one_leads_after_the_other() throws Exception {
+        try (LockClient java = Patient.lockClient(cluster.server(leader))) {
+            all("lead", "leads");
+            for (Language language : Language.values()) {
+                assertThat(java.election(language.name())
+                                .leader()
+                                .toCompletableFuture()
+                                .join())
+                        .isPresent();
+            }
+            all("release", "released");
+            for (Language language : Language.values()) {
+                Waiting.get(java.election(language.name()).campaign()).close();
+            }
+        }
+    }
+}

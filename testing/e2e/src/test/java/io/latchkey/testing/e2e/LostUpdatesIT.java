@@ -1,0 +1,265 @@
+package io.latchkey.testing.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.latchkey.client.ConfigClient;
+import io.latchkey.client.JdbcFence;
+import io.latchkey.testing.e2e.Adder.Pace;
+import io.latchkey.testing.e2e.Adder.Place;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.zookeeper.ZooKeeper;
+import org.h2.tools.Server;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Reading, changing and writing back under a lock whose holders stand still for longer than their sessions live. Where
+ * the servers or the resource refuse what comes too late, nothing that was acknowledged is lost; where nobody does, it
+ * is.
+ */
+@Tag("e2e")
+class LostUpdatesIT {
+    private static final Duration SHORT = Duration.ofSeconds(3);
+    private static final Set<Place> SAFE = EnumSet.of(Place.ZNODE, Place.CONFIG, Place.ROW, Place.SERVICE);
+    private static final int ADDERS = 4;
+    private static final int SOME = 3;
+
+    @TempDir
+    static Path dir;
+
+    private static Cluster cluster;
+    private static FencedService service;
+    private static Server database;
+    private static String url;
+
+    private final List<Program> adders = new ArrayList<>();
+
+    @BeforeAll
+    static void start() throws Exception {
+        cluster = Cluster.started(dir, 3);
+        service = new FencedService();
+        database = Server.createTcpServer("-tcpPort", "0", "-ifNotExists").start();
+        url = "jdbc:h2:tcp://localhost:" + database.getPort() + "/mem:texts;DB_CLOSE_DELAY=-1;LOCK_TIMEOUT=300";
+        try (Connection connection = DriverManager.getConnection(url);
+                Statement statement = connection.createStatement()) {
+            new JdbcFence().createTable(connection);
+            statement.execute("CREATE TABLE texts (name VARCHAR(50) PRIMARY KEY, text VARCHAR(1000000))");
+        }
+    }
+
+    @AfterAll
+    static void stop() {
+        database.stop();
+        service.close();
+        cluster.close();
+    }
+
+    @AfterEach
+    void end() {
+        adders.forEach(Program::close);
+    }
+
+    private Program adder(String test, String name, Duration session, Pace pace) {
+        Adder.Where where = new Adder.Where(cluster.servers(), url, service.address(), test);
+        Program adder = Adder.start(dir.resolve(test + "-" + name), name, session, pace, where);
+        adders.add(adder);
+        return adder;
+    }
+
+    private static void makeTexts(String test) throws Exception {
+        try (ConfigClient client = Patient.configClient(cluster.servers());
+                Connection connection = DriverManager.getConnection(url);
+                Statement statement = connection.createStatement()) {
+            for (Place place : List.of(Place.ZNODE, Place.CONFIG, Place.BARE)) {
+                Waiting.get(client.publish(place.in(test), ""));
+            }
+            statement.execute("INSERT INTO texts VALUES ('" + Place.ROW.in(test) + "', '')");
+        }
+    }
+
+    /** The words of a text in the end. */
+    private static List<String> text(String test, Place place) throws Exception {
+        String text = switch (place) {
+            case ZNODE, CONFIG, BARE -> znode("/config/" + place.in(test));
+            case ROW -> row(place.in(test));
+            case SERVICE, LOOSE -> service.text(place.in(test));
+        };
+        return text.isEmpty() ? List.of() : Arrays.asList(text.split(" "));
+    }
+
+    private static String znode(String path) throws Exception {
+        try (ZooKeeper client = Stock.connect(cluster.servers())) {
+            Stock.sync(client);
+            return new String(client.getData(path, false, null), StandardCharsets.UTF_8);
+        }
+    }
+
+    private static String row(String name) throws SQLException {
+        try (Connection connection = DriverManager.getConnection(url);
+                Statement statement = connection.createStatement();
+                ResultSet row = statement.executeQuery("SELECT text FROM texts WHERE name = '" + name + "'")) {
+            row.next();
+            return row.getString(1);
+        }
+    }
+
+    /**
+     * Anna has read and has seen that she holds the lock. She stands still, Ben gets the lock. Then both write.
+     */
+    @Test
+    @Tag("trap-19")
+    void who_writes_after_a_pause_undoes_what_the_next_holder_did_unless_somebody_refuses() throws Exception {
+        makeTexts("staged");
+        Program anna = adder("staged", "anna", SHORT, Pace.WHEN_TOLD);
+        for (Place place : Place.values()) {
+            anna.awaitSaid("checked " + place);
+        }
+        anna.freeze();
+        Program ben = adder("staged", "ben", Patient.SESSION, Pace.WHEN_TOLD);
+        for (Place place : Place.values()) {
+            ben.awaitSaid("checked " + place);
+        }
+        for (Place place : Place.values()) {
+            if (place != Place.LOOSE) {
+                ben.tell(place.name());
+                ben.awaitSaid("added " + place + " ben");
+            }
+        }
+        anna.thaw();
+        for (Place place : Place.values()) {
+            anna.tell(place.name());
+            awaitOutcome(anna, place, "anna");
+        }
+        ben.tell(Place.LOOSE.name());
+        ben.awaitSaid("added " + Place.LOOSE + " ben");
+        for (Place place : SAFE) {
+            assertThat(Adder.words(anna.said(), "added", place)).as("%s", place).isEmpty();
+            assertThat(text("staged", place)).as("%s", place).containsExactly("ben");
+        }
+        assertThat(anna.said()).contains("added " + Place.BARE + " anna", "added " + Place.LOOSE + " anna");
+        assertThat(text("staged", Place.BARE))
+                .as("Ben's was acknowledged and is lost, by a write behind his")
+                .containsExactly("anna");
+        assertThat(text("staged", Place.LOOSE))
+                .as("Anna's was acknowledged and is lost, since Ben's reading has told nobody that he holds the lock")
+                .containsExactly("ben");
+    }
+
+    private static void awaitOutcome(Program adder, Place place, String word) {
+        Waiting.until(
+                "an outcome in " + place,
+                adder::said,
+                () -> Stream.of("added", "refused", "unsure")
+                        .anyMatch(outcome ->
+                                Adder.words(adder.said(), outcome, place).contains(word)));
+    }
+
+    @Test
+    @Tag("trap-17")
+    void nothing_acknowledged_is_lost_while_holders_stand_still_and_leaders_die() throws Exception {
+        addUnderFaults("random", 3);
+    }
+
+    @Test
+    @Tag("long")
+    void nor_is_it_in_many_more_rounds() throws Exception {
+        addUnderFaults("rounds", 20);
+    }
+
+    /** Every second round begins with the death of the leader. */
+    private void addUnderFaults(String test, int rounds) throws Exception {
+        long seed = System.nanoTime();
+        Random random = new Random(seed);
+        makeTexts(test);
+        for (int i = 0; i < ADDERS; i++) {
+            adder(test, "abcd".charAt(i) + "", SHORT, Pace.RESTLESS);
+        }
+        for (Program adder : adders) {
+            awaitMore(adder, 1);
+        }
+        for (int round = 0; round < rounds; round++) {
+            List<Program> shuffled = new ArrayList<>(adders);
+            Collections.shuffle(shuffled, random);
+            List<Program> frozen = shuffled.subList(1, ADDERS);
+            for (Program adder : frozen) {
+                adder.freeze();
+            }
+            int killed = round % 2 == 1 ? cluster.leader() : 0;
+            cluster.kill(IntStream.of(killed).filter(node -> node > 0));
+            awaitMore(shuffled.get(0), SOME); // not before the sessions of those that hold a lock are over
+            if (killed > 0) {
+                cluster.start(killed);
+            }
+            for (Program adder : frozen) {
+                adder.thaw();
+            }
+            awaitMore(shuffled.get(1), SOME);
+        }
+        for (Program adder : adders) {
+            adder.kill();
+        }
+        System.out.println("seed " + seed);
+        for (Place place : Place.values()) {
+            check(test, place);
+            String lock = "/locks/" + place.in(test);
+            Waiting.until(
+                    "nobody is left in " + lock,
+                    () -> Stock.children(cluster.servers(), lock).isEmpty());
+        }
+    }
+
+    /** Waits until it has added more in every place; but the row may be locked by one that stands still. */
+    private static void awaitMore(Program adder, int more) {
+        String before = adder.said();
+        Waiting.until("it adds more", adder::said, () -> {
+            String said = adder.said();
+            return Arrays.stream(Place.values())
+                    .filter(place -> place != Place.ROW)
+                    .allMatch(place -> added(said, place) >= added(before, place) + more);
+        });
+    }
+
+    private static int added(String said, Place place) {
+        return Adder.words(said, "added", place).size();
+    }
+
+    private void check(String test, Place place) throws Exception {
+        String said = String.join("\n", adders.stream().map(Program::said).toList());
+        List<String> text = text(test, place);
+        List<String> begun = Adder.words(said, "adding", place);
+        List<String> added = Adder.words(said, "added", place);
+        List<String> refused = new ArrayList<>(Adder.words(said, "refused", place));
+        List<String> lost = new ArrayList<>(added);
+        lost.removeAll(text);
+        System.out.println(place + ": begun " + begun.size() + ", added " + added.size() + ", refused " + refused.size()
+                + ", unsure " + Adder.words(said, "unsure", place).size()
+                + ", missed " + Adder.words(said, "missed", place).size() + ", LOST " + lost.size());
+        assertThat(Adder.words(said, "failed", place)).isEmpty();
+        assertThat(text).as("words of %s", place).doesNotHaveDuplicates().isSubsetOf(begun);
+        if (SAFE.contains(place)) {
+            assertThat(lost).as("acknowledged and lost, %s", place).isEmpty();
+            refused.retainAll(text);
+            assertThat(refused).as("refused and written, %s", place).isEmpty();
+        }
+    }
+}

@@ -1,0 +1,63 @@
+package io.latchkey.testing.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.stream.IntStream;
+import org.apache.zookeeper.ZooKeeper;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Ensembles that change while they serve, until nobody is left of those that were there at first. */
+@Tag("e2e")
+class MembershipIT {
+    @TempDir
+    Path dir;
+
+    /** Writes between one change and the next. */
+    int some() {
+        return 50;
+    }
+
+    @Test
+    void it_grows_to_five_and_shrinks_to_three_under_load_without_its_old_leader() throws Exception {
+        try (Cluster cluster = Cluster.started(dir, 3);
+                WriteLoad load = new WriteLoad(cluster, "load")) {
+            load.awaitMore(some());
+            Members members = new Members(cluster);
+            int four = members.add();
+            load.awaitMore(some());
+            int five = members.add();
+            load.awaitMore(some());
+
+            int leader = cluster.leader();
+            int other = 1 + leader % 3;
+            members.latchkey(five, "members", "remove", Integer.toString(leader));
+            load.awaitMore(some());
+            members.latchkey(five, "members", "remove", Integer.toString(other));
+            load.awaitMore(some());
+            Map<String, String> acknowledged = load.end();
+            System.out.printf(
+                    "grew from 3 to 5 and shrank to 3 under load, leader removed: %d writes acknowledged, %d not answered,"
+                            + " longest gap %d ms%n",
+                    acknowledged.size(), load.unanswered(), load.longestGapMillis());
+
+            cluster.kill(IntStream.of(leader, other));
+            int third = 6 - leader - other;
+            SortedMap<String, String> first = Stock.tree(cluster.server(third));
+            WriteLoad.assertAllThere(acknowledged, first);
+            assertThat(Stock.tree(cluster.server(four))).isEqualTo(first);
+            assertThat(Stock.tree(cluster.server(five))).isEqualTo(first);
+            // two of the three that are left are a quorum, without any of those that were
+            cluster.kill(IntStream.of(third));
+            try (ZooKeeper client = Stock.connect(cluster.server(five))) {
+                assertThat(client.exists("/load", false)).isNotNull();
+                client.setData("/load", "after".getBytes(StandardCharsets.UTF_8), -1);
+            }
+        }
+    }
+}

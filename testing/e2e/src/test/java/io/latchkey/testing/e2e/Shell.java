@@ -1,0 +1,50 @@
+package io.latchkey.testing.e2e;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** Commands of ours for the first server of a cluster. */
+record Shell(Path dir, Cluster cluster) {
+    /** For a shell: longer than any test, which ends it. */
+    static final String UNTIL_ENDED = "sleep 3600";
+
+    /** Starts one as a process. */
+    Program begin(String... command) {
+        return Program.latchkey(dir.resolve(command[0] + "-" + System.nanoTime()), arguments(command));
+    }
+
+    /** Starts one within a script, which runs it by {@code "$@"}. */
+    Program within(String script, String... command) {
+        List<String> all = new ArrayList<>(List.of("sh", "-c", script, "sh"));
+        all.addAll(List.of(Program.java(), "-jar", Program.JAR.toString()));
+        all.addAll(arguments(command));
+        return Program.start(dir.resolve(command[0] + "-" + System.nanoTime()), all, Map.of());
+    }
+
+    /** A process of its own. */
+    Ended run(String... command) throws InterruptedException {
+        return Ended.alone(dir, arguments(command));
+    }
+
+    /** The same without a process. */
+    Ended here(String... command) {
+        return Ended.here(arguments(command));
+    }
+
+    /** With the server, and for those that hold something with a session that outlives a busy machine's pauses. */
+    private List<String> arguments(String... command) {
+        List<String> arguments = new ArrayList<>(List.of(command));
+        int options = arguments.contains("--") ? arguments.indexOf("--") : arguments.size();
+        if (!List.of("lock", "elect").contains(command[0])) {
+            arguments.addAll(options, List.of("--api", cluster.api(1)));
+            return arguments;
+        }
+        arguments.addAll(options, List.of("--server", cluster.server(1)));
+        if (!arguments.contains("--session")) {
+            arguments.addAll(options, List.of("--session", Patient.SESSION.toSeconds() + "s"));
+        }
+        return arguments;
+    }
+}

@@ -1,0 +1,58 @@
+package io.latchkey.testing.e2e;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
+import org.junit.jupiter.api.extension.ParameterContext;
+import org.junit.jupiter.api.extension.ParameterResolver;
+
+/**
+ * Gives a test three servers that all run: the same ones to all classes, since to start them takes longer than many a
+ * test does. Whoever kills some need not start them again.
+ */
+final class ThreeServers implements ParameterResolver {
+    /** A server keeps its clients for a part of this while there is no leader, and a busy machine takes seconds to elect one. */
+    private static final String ELECTION_MAY_LAST = "minSessionTimeoutMs: 8000";
+
+    /** Closed with the last of the classes. */
+    private record Shared(Path dir, Cluster cluster) implements AutoCloseable {
+        static Shared start() {
+            try {
+                Path dir = Files.createTempDirectory("three-servers");
+                return new Shared(dir, Cluster.started(dir, 3, ELECTION_MAY_LAST));
+            } catch (IOException e) {
+                throw new IllegalStateException(e);
+            }
+        }
+
+        @Override
+        public void close() throws IOException {
+            cluster.close();
+            try (Stream<Path> files = Files.walk(dir)) {
+                for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+                    Files.delete(file);
+                }
+            }
+        }
+    }
+
+    @Override
+    public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
+        return parameter.getParameter().getType() == Cluster.class;
+    }
+
+    @Override
+    public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
+        Cluster cluster = context.getRoot()
+                .getStore(Namespace.create(ThreeServers.class))
+                .computeIfAbsent(Shared.class, key -> Shared.start(), Shared.class)
+                .cluster();
+        cluster.startMissing();
+        cluster.nodes().mapToObj(cluster::program).forEach(LastWords::remember);
+        return cluster;
+    }
+}

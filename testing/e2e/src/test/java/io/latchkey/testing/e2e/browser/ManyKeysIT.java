@@ -1,0 +1,100 @@
+package io.latchkey.testing.e2e.browser;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.latchkey.testing.e2e.Stock;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.Op;
+import org.apache.zookeeper.ZooDefs.Ids;
+import org.apache.zookeeper.ZooKeeper;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.openqa.selenium.Keys;
+
+/** A namespace of 20,000 keys, 5,000 of them in one folder, is as quick to use as a small one. */
+@Tag("long")
+class ManyKeysIT extends WithBrowser {
+    private static final int FOLDERS = 16;
+    private static final int BATCH = 1_000;
+    private static final byte[] VALUE = {'1'};
+    /** Processor time; the aim is 100, and the rest is for the browser's driver and a busy machine. */
+    private static final double AT_ONCE_MS = 150;
+
+    private final Map<String, Double> measured = new LinkedHashMap<>();
+
+    ManyKeysIT() {
+        super(3, "");
+    }
+
+    /** @param value null: a folder and no key */
+    private static Op create(String path, byte @Nullable [] value) {
+        return Op.create("/config/many" + path, value, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+    }
+
+    private static void makeKeys(ZooKeeper client, String folder, int count)
+            throws InterruptedException, KeeperException {
+        client.multi(List.of(create(folder, null)));
+        for (int made = 0; made < count; made += BATCH) {
+            List<Op> creates = new ArrayList<>();
+            for (int i = made; i < made + BATCH; i++) {
+                creates.add(create(folder + "/key-%04d.properties".formatted(i), VALUE));
+            }
+            client.multi(creates);
+        }
+    }
+
+    private void measure(String what, Browser.Act act) throws Exception {
+        measured.put(what, browser.processorMillis(act));
+    }
+
+    @Test
+    void each_click_letter_and_key_is_answered_at_once() throws Exception {
+        others.publish("many", "first", "1");
+        try (ZooKeeper client = Stock.connect(cluster.server(1))) {
+            makeKeys(client, "/big", 5 * BATCH);
+            for (int i = 1; i < FOLDERS; i++) {
+                makeKeys(client, "/folder-" + i, BATCH);
+            }
+            open("config/many");
+            browser.see("[role=treeitem]", "big");
+            // people look at the tree before they click; meanwhile the page gets its editor ready
+            browser.run("await import('/vendor/editor.js');"
+                    + "for (const turn of [1, 2]) await new Promise(done => requestIdleCallback(done));");
+            measure("open a folder", () -> browser.click("[role=treeitem]", "big"));
+            measure("click on the first key", () -> {
+                browser.click("[role=treeitem]", "key-0001");
+                browser.seeWritten("1");
+            });
+            measure("click on another key", () -> {
+                browser.click("[role=treeitem]", "key-0002");
+                browser.see("h1", "key-0002");
+            });
+            browser.tabTo("[role=tree]", true);
+            for (Keys key : List.of(Keys.ARROW_DOWN, Keys.END, Keys.PAGE_UP, Keys.HOME)) {
+                measure(key.name(), () -> browser.press(key));
+            }
+            browser.click("#filter");
+            for (String letter : List.of("k", "e", "y", "-", "0")) {
+                measure("letter " + letter, () -> browser.press(letter));
+            }
+            List<Op> hundred = new ArrayList<>();
+            for (int i = 0; i < 100; i++) {
+                hundred.add(create("/big/key-0-" + i, VALUE));
+            }
+            browser.fill("#filter", "key-0-");
+            browser.see("aside", "No keys match");
+            measure("100 keys of others", () -> {
+                client.multi(hundred);
+                browser.see("[role=treeitem]", "key-0-0");
+            });
+        }
+        System.out.println("processor time in ms: " + measured);
+        assertThat(measured.values()).as("%s", measured).allMatch(ms -> ms < AT_ONCE_MS);
+    }
+}

@@ -1,0 +1,72 @@
+package io.latchkey.testing.e2e.browser;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.latchkey.testing.e2e.Cluster;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.openqa.selenium.Keys;
+
+/** Staging is a cluster of its own, with users. */
+@Tag("e2e")
+class OtherClustersIT {
+    private static final String PASSWORD = "correct horse";
+
+    @Test
+    void a_value_goes_from_one_cluster_to_the_next_with_the_rights_of_who_carries_it(@TempDir Path dir)
+            throws Exception {
+        Path[] of = {Files.createDirectory(dir.resolve("home")), Files.createDirectory(dir.resolve("staging"))};
+        try (Cluster staging = Cluster.startedWithHttp(of[1], 1, "adminKeyRequired: false");
+                Cluster home = Cluster.startedWithHttp(of[0], 1, "otherClusters: {staging: '" + staging.api(1) + "'}");
+                Browser browser = new Browser()) {
+            Others here = new Others(home.api(1));
+            Others there = new Others(staging.api(1));
+            here.publish("orders", "pool.max", "10");
+            there.publish("orders", "pool.max", "20");
+            there.publish("orders", "retries", "3");
+            there.makeAdministrator("eve", PASSWORD);
+
+            browser.open(home.api(1) + "/#/config/orders?tab=compare");
+            browser.click("button.enter", "Sign in to staging");
+            browser.fill("dialog input[name=user]", "eve");
+            browser.fill("dialog input[name=password]", "another horse");
+            browser.press(Keys.ENTER);
+            browser.see("dialog .banner.bad", "Incorrect username or password");
+            browser.fill("dialog input[name=password]", PASSWORD);
+            browser.press(Keys.ENTER);
+            browser.see("#sides thead", "staging/orders");
+            browser.look(home.api(1) + "/?again#/config/orders?tab=compare");
+            browser.see("#sides", "retries");
+            Looks.checkWeight(browser, "two clusters", 1);
+            new Looks(browser).check("two clusters", "clusters");
+
+            browser.click("#sides button[aria-label='Copy pool.max to orders']");
+            browser.seeDiff("10", "20");
+            browser.fill("dialog input[name=author]", "Ann");
+            browser.click("#carry-now");
+            browser.see(".toast", "Published to orders");
+            assertThat(here.text("orders", "pool.max")).isEqualTo("20");
+
+            here.publish("orders", "pool.max", "30");
+            browser.see("#sides", "30");
+            browser.click("#sides input[aria-label='pool.max']");
+            browser.click(".copy-to", "Copy 1 to staging/orders");
+            browser.seeDiff("20", "30");
+            browser.click("dialog button[name=draft]");
+            browser.see(".toast", "Saved as drafts in staging/orders");
+            browser.click("#sides input[aria-label='pool.max']");
+            browser.click(".copy-to", "Copy 1 to staging/orders");
+            browser.click("#carry-now");
+            browser.see("#sides", "retries");
+            browser.seeNoMore("#sides", "pool.max");
+
+            browser.click("button", "Sign out");
+            browser.see("button.enter", "Sign in to staging");
+            browser.seeNoMore("#sides", "retries");
+            assertThat(browser.complaints()).isEmpty();
+        }
+    }
+}

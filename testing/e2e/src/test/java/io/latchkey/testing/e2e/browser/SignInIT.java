@@ -1,0 +1,499 @@
+package io.latchkey.testing.e2e.browser;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.latchkey.testing.e2e.Stock;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.util.Base64;
+import java.util.List;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.ZooKeeper;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.openqa.selenium.Keys;
+
+/** People sign in to the admin UI, and see what they may see. */
+@Tag("e2e")
+class SignInIT extends WithBrowser {
+    private static final String PASSWORD = "correct horse";
+    private static final String DOOR = ".door";
+    private static final List<String> PARTS = List.of("users", "roles", "tokens", "why", "audit");
+
+    private final HttpClient client = HttpClient.newHttpClient();
+
+    SignInIT() {
+        super(1, "");
+    }
+
+    @BeforeAll
+    void the_first_user_is_made_by_the_page() throws Exception {
+        others.publish("orders", "pool.max", "17");
+        others.publish("orders", "proxied", "1");
+        open("home");
+        browser.click("#first-user");
+        browser.see("dialog li", "This cannot be undone");
+        browser.screenshot("first-user");
+        browser.fill("dialog input[name=user]", "ann");
+        browser.fill("dialog input[name=password]", PASSWORD);
+        browser.fill("dialog input[name=again]", "another horse");
+        browser.press(Keys.ENTER);
+        browser.see("dialog .banner.bad", "do not match");
+        browser.seeNoMore("#open-port", ""); // without users, each port is open
+        browser.fill("dialog input[name=again]", PASSWORD);
+        browser.press(Keys.ENTER);
+        browser.fill(
+                "dialog input[name=key]",
+                Files.readString(cluster.dataDir(1).resolve("admin.key")).strip());
+        browser.press(Keys.ENTER);
+        browser.see("#account", "ann");
+        browser.see("h1", "Access");
+    }
+
+    private int send(String method, String path, String body, String authorization)
+            throws IOException, InterruptedException {
+        HttpRequest request = HttpRequest.newBuilder(URI.create(cluster.api(1) + "/api/v1/" + path))
+                .method(method, BodyPublishers.ofString(body))
+                .header("Content-Type", "application/json")
+                .header("Authorization", authorization)
+                .build();
+        return client.send(request, BodyHandlers.ofString()).statusCode();
+    }
+
+    /** What an administrator does by other means. */
+    private void putUser(String name, String password, String role) throws IOException, InterruptedException {
+        String body = "{\"password\": \"%s\", \"roles\": [\"%s\"]}".formatted(password, role);
+        assertThat(send("PUT", "access/users/" + name, body, administrator())).isEqualTo(200);
+    }
+
+    private static String administrator() {
+        return basic("ann");
+    }
+
+    private static String basic(String name) {
+        return "Basic " + Base64.getEncoder().encodeToString((name + ":" + PASSWORD).getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Opens a page as somebody who has not signed in before. */
+    private void openAs(String name, String password, String page) {
+        browser.forgetCookies();
+        open(page);
+        signIn(name, password);
+        browser.see("#account", name);
+    }
+
+    private void signIn(String name, String password) {
+        browser.fill(".door input[name=user]", name);
+        browser.fill(".door input[name=password]", password);
+        browser.press(Keys.ENTER);
+    }
+
+    @Test
+    void who_signs_in_is_where_he_wanted_to_go_and_may_sign_out() {
+        browser.forgetCookies();
+        open("config/orders/pool.max");
+        signIn("ann", "wrong horse");
+        browser.see(".door .banner.bad", "Incorrect username or password");
+        browser.press(Keys.ESCAPE, Keys.ESCAPE);
+        assertThat(browser.focusIsOn(".door *")).isTrue();
+        signIn("ann", PASSWORD);
+        browser.seeWritten("17");
+        assertThat(browser.run("return JSON.stringify(localStorage) + JSON.stringify(sessionStorage) +"
+                                + " document.cookie")
+                        .toString())
+                .doesNotContain("horse", "session");
+        browser.click("#account");
+        browser.click("#sign-out");
+        browser.see(".door");
+        browser.seeNoMore("h1", "pool.max");
+    }
+
+    @Test
+    void people_sign_in_and_edit_below_a_path_of_a_proxy() throws Exception {
+        browser.forgetCookies();
+        try (PathProxy proxy = new PathProxy(URI.create(cluster.api(1)))) {
+            browser.open(proxy.address() + "/#/config/orders/proxied");
+            signIn("ann", PASSWORD);
+            browser.seeWritten("1");
+            browser.append("2");
+            browser.click("#publish");
+            browser.click("#publish-now");
+            browser.see("main .badge", "Version 2");
+            open("home");
+        }
+    }
+
+    /** Of a namespace; asks for values that change without a second person. */
+    private void endReviews() {
+        browser.click("#namespace-menu");
+        browser.click("[role=menuitem]", "Settings");
+        browser.click("dialog input[name=review]");
+        browser.screenshot("reviews");
+        browser.click("dialog button[type=submit]");
+    }
+
+    @Test
+    void two_people_end_reviews() throws Exception {
+        putUser("bea", PASSWORD, "admin");
+        assertThat(send("PUT", "namespaces/bank", "{}", administrator())).isEqualTo(201);
+        assertThat(send("PUT", "namespaces/bank/settings", "{\"review\": true}", administrator()))
+                .isEqualTo(200);
+        openAs("ann", PASSWORD, "config/bank");
+        browser.see("main .badge", "approval required");
+        endReviews();
+        browser.see(".toast", "when a second user makes the same request");
+        openAs("bea", PASSWORD, "config/bank");
+        endReviews();
+        browser.see(".toast", "were saved");
+        browser.seeNoMore("main .badge", "approval required");
+    }
+
+    @Test
+    void one_changes_ones_password_and_goes_on() throws Exception {
+        putUser("pat", PASSWORD, "viewer");
+        openAs("pat", PASSWORD, "home");
+        browser.click("#account");
+        browser.fill("dialog input[name=old]", "wrong horse");
+        browser.fill("dialog input[name=password]", "another horse");
+        browser.fill("dialog input[name=again]", "another horse");
+        browser.press(Keys.ENTER);
+        browser.see("dialog .banner.bad", "current password is incorrect");
+        browser.screenshot("account");
+        browser.fill("dialog input[name=old]", PASSWORD);
+        browser.press(Keys.ENTER);
+        browser.see(".toast", "Your password was changed");
+        openAs("pat", "another horse", "home");
+    }
+
+    @Test
+    void a_viewer_is_offered_what_he_may_do() {
+        openAs("ann", PASSWORD, "access");
+        browser.click("#new-user");
+        browser.fill("dialog input[name=user]", "vic");
+        browser.click("dialog input[value=viewer]");
+        browser.fill("dialog input[name=password]", PASSWORD);
+        browser.fill("dialog input[name=again]", PASSWORD);
+        browser.screenshot("new-user");
+        browser.press(Keys.ENTER);
+        browser.see("th", "vic");
+        open("config/orders/pool.max");
+        browser.see("#publish");
+        openAs("vic", PASSWORD, "config/orders/pool.max");
+        browser.see("#fixed", "no rule of vic (viewer) allows: write config:orders/pool.max");
+        browser.seeNoMore("#publish, #key-menu, #new-key, #new-namespace", "");
+        browser.append("typed");
+        assertThat(browser.written()).isEqualTo("17");
+        browser.screenshot("viewer");
+        go("home");
+        browser.see("table td", "leader");
+        browser.seeNoMore(".heading button", "");
+        go("access");
+        browser.see("h2", "Tokens");
+        browser.seeNoMore("main nav", "Users");
+    }
+
+    @Test
+    void a_colleague_may_edit_one_namespace_from_the_start() throws Exception {
+        openAs("ann", PASSWORD, "access/users");
+        browser.click("#new-user");
+        browser.fill("dialog input[name=user]", "eve");
+        browser.choose("dialog select[name=role]", "editor:orders");
+        browser.fill("dialog input[name=password]", PASSWORD);
+        browser.fill("dialog input[name=again]", PASSWORD);
+        browser.screenshot("new-user");
+        browser.press(Keys.ENTER);
+        browser.see("td .badge", "editor:orders");
+        browser.click("button[aria-label='Edit eve']");
+        browser.see("dialog input[value='editor:orders']:checked");
+        browser.press(Keys.ESCAPE);
+        openAs("eve", PASSWORD, "config/orders/pool.max");
+        browser.see("#publish");
+        assertThat(browser.complaints()).allMatch(complaint -> complaint.contains("/cluster - ")); // not shown to eve
+    }
+
+    @Test
+    void roles_are_made_given_and_explained_and_users_are_disabled_and_removed() throws Exception {
+        putUser("tom", PASSWORD, "viewer");
+        openAs("ann", PASSWORD, "access/roles");
+        browser.click("#new-role");
+        browser.fill("dialog input[name=name]", "team");
+        browser.fill("dialog textarea", "wrte orders");
+        browser.click("dialog button.primary");
+        browser.see("dialog .banner.bad", "must be read, write, lock or administer, but is 'wrte'");
+        browser.fill("dialog textarea", "write orders");
+        browser.see("dialog .banner.warn", "but not read: config:orders");
+        browser.choose("dialog select[name=edits]", "orders");
+        browser.seeNoMore("dialog .banner.warn", "");
+        browser.screenshot("new-role");
+        browser.click("dialog button.primary");
+        browser.see("td .mono", "orders");
+
+        browser.click("main nav a", "Users");
+        browser.click("button[aria-label='Edit tom']");
+        browser.click("dialog input[value=viewer]");
+        browser.click("dialog input[value=team]");
+        browser.click("dialog button.primary");
+        browser.see("td .badge", "team");
+
+        browser.click("main nav a", "Check permissions");
+        browser.fill("main input[name=who]", "tom");
+        browser.see("main select").sendKeys("write");
+        browser.fill("main input[name=target]", "orders/pool.max");
+        browser.press(Keys.ENTER);
+        browser.see("main .banner.ok", "role team allows: write config:orders");
+        browser.screenshot("why");
+
+        browser.click("main nav a", "Users");
+        browser.click("button[aria-label='Edit tom']");
+        browser.click("dialog input[name=disabled]");
+        browser.click("dialog button.primary");
+        browser.see("td .badge", "disabled");
+        browser.click("button[aria-label='Remove tom']");
+        browser.click("dialog button.danger");
+        browser.seeNoMore("th", "tom");
+        browser.click("main nav a", "Roles");
+        browser.click("button[aria-label='Remove team']");
+        browser.click("dialog button.danger");
+        browser.seeNoMore("th", "team");
+        browser.click("button[aria-label='Reset anonymous']");
+        browser.click("dialog button.primary");
+        browser.see("dialog .banner.bad", "already has its default rules");
+        assertThat(browser.complaints()).allMatch(complaint -> complaint.matches(".*status of 4(00|09).*"));
+    }
+
+    @Test
+    void the_client_port_is_shut_and_opened_again_by_a_button_each() throws Exception {
+        openAs("ann", PASSWORD, "home");
+        browser.see("#open-port", "unauthenticated clients can change all data");
+        wearAndCheck("open port", "open-port", "light", "dark", "header");
+        wear("auto");
+        browser.click("#open-port a");
+        browser.see("#client-port", "unauthenticated clients can change all data");
+        try (ZooKeeper stranger = Stock.connect(cluster.server(1))) {
+            browser.click("#close-port");
+            browser.see("#strangers td", "0x" + Long.toHexString(stranger.getSessionId()));
+            browser.screenshot("close-port");
+            stranger.getChildren("/config", false);
+            browser.click("dialog button.danger");
+            browser.see("#client-port", "requires authentication");
+            assertThatThrownBy(() -> stranger.getChildren("/config", false))
+                    .isInstanceOf(KeeperException.NoAuthException.class);
+            go("home");
+            browser.see("table td", "leader");
+            browser.seeNoMore("#open-port", "");
+            go("access");
+            browser.click("#reopen-port");
+            browser.see("dialog li", "write config:");
+            browser.screenshot("reopen-port");
+            browser.click("dialog button.danger");
+            browser.see("#close-port");
+            stranger.getChildren("/config", false);
+        }
+        browser.click("main nav a", "Roles");
+        browser.seeNoMore("th", "anonymous-when-open");
+    }
+
+    @Test
+    void who_may_not_see_the_servers_sees_his_namespaces_and_no_way_to_a_refusal() throws Exception {
+        putUser("sam", PASSWORD, "service");
+        openAs("sam", PASSWORD, "home");
+        browser.see(".own-names a", "orders");
+        browser.seeNoMore("nav.main", "Clients");
+        browser.run("location.hash = '#/sessions'");
+        browser.see("main .banner.bad", "no rule of sam (service) allows: read server");
+        browser.see("#health", "No permission to view cluster status");
+        browser.screenshot("not-shown");
+        go("config");
+        browser.see("[role=treeitem]", "pool.max");
+        assertThat(browser.complaints()).allMatch(complaint -> complaint.contains("status of 403"));
+    }
+
+    @Test
+    void a_token_is_shown_once_and_works_until_it_is_revoked() throws Exception {
+        openAs("ann", PASSWORD, "access/tokens");
+        browser.click("#new-token");
+        browser.fill("dialog input[name=name]", "billing");
+        browser.click("dialog input[value=service]");
+        browser.click("dialog button.primary");
+        String token = "Bearer " + browser.see("#token").getDomProperty("value");
+        browser.screenshot("token");
+        browser.click("#copy");
+        browser.see(".toast", "Copied");
+        browser.click("dialog button.primary");
+        assertThat(send("GET", "namespaces/orders/keys/pool.max", "", token)).isEqualTo(200);
+        browser.click("button[aria-label='Revoke billing']");
+        browser.click("dialog button.danger");
+        browser.seeNoMore("th", "billing");
+        assertThat(send("GET", "namespaces/orders/keys/pool.max", "", token)).isEqualTo(401);
+    }
+
+    @Test
+    void a_person_is_signed_out_by_all_names_and_the_tokens_that_stay_are_found() throws Exception {
+        putUser("sid", PASSWORD, "viewer");
+        putUser("sid-adm", PASSWORD, "viewer");
+        String sid = basic("sid");
+        assertThat(send("POST", "access/tokens", "{\"name\": \"sids-shop\", \"roles\": [\"viewer\"]}", sid))
+                .isEqualTo(201);
+        openAs("ann", PASSWORD, "access/users");
+        browser.click("button[aria-label='Edit sid-adm']");
+        browser.choose("dialog select[name=same]", "sid");
+        browser.screenshot("same-person");
+        browser.click("dialog button.primary");
+        browser.see("td", "linked to sid");
+        browser.click("button[aria-label='Sign out sid']");
+        browser.see("dialog h2", "sid, sid-adm");
+        browser.click("dialog input[name=disable]");
+        browser.screenshot("sign-out");
+        browser.click("dialog button.danger");
+        browser.see(".toast", "Signed out: sid, sid-adm");
+        assertThat(send("GET", "namespaces", "", sid)).isEqualTo(401);
+
+        browser.click("main nav a", "Tokens");
+        browser.click("#tokens-only label", "creator deleted");
+        browser.see("td .badge", "deleted");
+        browser.see("th", "sids-shop");
+        browser.screenshot("tokens-left");
+    }
+
+    @Test
+    void what_one_has_typed_is_kept_when_the_sign_in_ends() throws Exception {
+        putUser("eva", PASSWORD, "editor");
+        openAs("eva", PASSWORD, "config/orders/pool.max");
+        browser.seeWritten("17");
+        browser.see("#publish");
+        browser.write("18");
+        browser.click("#publish");
+        browser.see("dialog output", "eva");
+        putUser("eva", "another horse", "editor");
+        browser.see(".door", "Your session has expired");
+        browser.screenshot("sign-in-again");
+        assertThat(browser.focusIsOn(".door input[name=password]")).isTrue();
+        browser.press("another horse", Keys.ENTER);
+        browser.seeNoMore(".door", "");
+        browser.click("#publish-now");
+        browser.see("main", "by eva");
+        browser.seeWritten("18");
+        putUser("eva", PASSWORD, "editor");
+        openAs("ann", PASSWORD, "config/orders/pool.max");
+        browser.click("#tab-history");
+        browser.click(".trail a");
+        browser.see("td", "eva");
+        browser.click("td a", "config:orders/pool.max");
+        browser.seeWritten("18");
+        browser.write("17");
+        browser.click("#publish");
+        browser.click("#publish-now");
+        browser.see("main", "by ann");
+    }
+
+    @Test
+    void who_is_removed_while_he_writes_keeps_his_text() throws Exception {
+        putUser("tom", PASSWORD, "editor");
+        openAs("tom", PASSWORD, "config/orders/pool.max");
+        browser.see("#publish");
+        browser.write("hours of work");
+        browser.see("main .badge", "edited");
+        assertThat(send("DELETE", "access/users/tom", "", administrator())).isEqualTo(204);
+        browser.see(".door #unsaved", "Your edits to pool.max are not published");
+        browser.screenshot("removed");
+        browser.run("URL.createObjectURL = blob => { window.saved = blob; return '#'; };");
+        browser.click(".door #unsaved button");
+        assertThat(browser.run("return window.saved.text()")).isEqualTo("hours of work");
+    }
+
+    @Test
+    void records_are_found_by_a_part_of_a_name_in_any_case() throws Exception {
+        putUser("zoe", PASSWORD, "editor");
+        openAs("ann", PASSWORD, "access/audit");
+        browser.fill("main input[name=target]", "ZOE");
+        browser.press(Keys.ENTER);
+        browser.see("td", "user zoe");
+        browser.seeNoMore("td", "session");
+        browser.fill("main input[name=who]", "AN");
+        browser.press(Keys.ENTER);
+        browser.see("td", "user zoe");
+        browser.run(
+                "const make = URL.createObjectURL; URL.createObjectURL = blob => { window.saved = blob; return make(blob); };");
+        browser.click("#audit-download");
+        browser.click("#audit-csv");
+        browser.see(".toast", "Exported ");
+        assertThat((String) browser.run(
+                        "return new TextDecoder('utf-8', { ignoreBOM: true }).decode(await saved.arrayBuffer())"))
+                .startsWith("\ufeffTime,User,IP address,")
+                .contains(",ann,127.0.0.1,http,")
+                .doesNotContain("orders/proxied");
+    }
+
+    @Test
+    void records_are_found_by_action_and_time_also_after_a_reload() throws Exception {
+        putUser("yan", PASSWORD, "editor");
+        assertThat(send("DELETE", "access/users/yan", "", administrator())).isEqualTo(204);
+        openAs("ann", PASSWORD, "access/audit");
+        browser.fill("main input[name=target]", "yan");
+        browser.choose("main select[name=action]", "delete");
+        browser.choose("main input[name=since]", "2020-01-01T00:00");
+        browser.click("main form button[type=submit]");
+        browser.seeNoMore("main td", "create");
+        browser.see("main td", "user yan");
+        browser.screenshot("audit-filtered");
+        browser.reload();
+        browser.see("main td", "user yan");
+        browser.seeNoMore("main td", "create");
+        assertThat(browser.run("return document.querySelector('main select[name=action]').value"))
+                .isEqualTo("delete");
+        assertThat(browser.run("return document.querySelector('main input[name=since]').value"))
+                .isEqualTo("2020-01-01T00:00");
+        browser.choose("main input[name=until]", "2020-01-02T00:00");
+        browser.click("main form button[type=submit]");
+        browser.see("main", "No records.");
+    }
+
+    /** The sign-in page shows its choices, the others have them behind a button. */
+    private void wear(String theme, String header) {
+        if (header.equals(DOOR)) {
+            browser.choose(DOOR + " select[name=theme]", theme);
+        } else {
+            wear(theme);
+        }
+    }
+
+    private void wearAndCheck(String what, String screenshot, String theme, String otherTheme, String header)
+            throws IOException {
+        Looks looks = new Looks(browser);
+        wear(theme, header);
+        looks.check(what + ", " + theme, screenshot + "-" + theme);
+        wear(otherTheme, header);
+        looks.checkColours(what + ", " + otherTheme);
+    }
+
+    @Test
+    void axe_finds_nothing_on_the_pages_about_access() throws IOException {
+        browser.forgetCookies();
+        open("access/users");
+        browser.see(".door h1", "Sign in");
+        wearAndCheck("sign in, en", "door-en", "light", "dark", DOOR);
+        browser.choose(DOOR + " select[name=language]", "zh");
+        browser.see(".door h1", "登录");
+        wearAndCheck("sign in, zh", "door-zh", "dark", "light", DOOR);
+        signIn("ann", PASSWORD);
+        browser.see("#account", "ann");
+        for (String part : PARTS) {
+            browser.run("location.hash = '#/access/' + args[0];", part);
+            browser.see(".tabs a[aria-current][href$='" + part + "']");
+            speak("en", "Home");
+            wearAndCheck(part + ", en", "access-" + part + "-en", "light", "dark", "header");
+            speak("zh", "首页");
+            wearAndCheck(part + ", zh", "access-" + part + "-zh", "dark", "light", "header");
+        }
+        speak("en", "Home");
+        wear("auto");
+    }
+}
