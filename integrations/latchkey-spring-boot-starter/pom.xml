@@ -272,7 +272,7 @@
             <configuration>
               <includes>
                 <include>**/Locked*Test.java</include>
-                <include>**/CandidateTest.java</include>
+                <include>**/ElectionLifecycleTest.java</include>
               </includes>
               <reportNameSuffix>spring-boot-4</reportNameSuffix>
               <classpathDependencyExcludes>
@@ -366,8 +366,8 @@
               <includes>
                 <include>**/ApplicationTest.java</include>
                 <include>**/ImportedFilesTest.java</include>
-                <include>**/LocksOfOthersTest.java</include>
-                <include>**/NotInUseTest.java</include>
+                <include>**/ThirdPartyLockProvidersTest.java</include>
+                <include>**/UnappliedValuesTest.java</include>
                 <include>**/ReconciliationTest.java</include>
                 <include>**/RandomChangesTest.java</include>
                 <include>**/SpringCloudTest.java</include>

@@ -65,7 +65,7 @@ final class AllocationCommand extends ServersCommand {
     }
 
     @Override
-    void measure(String kind, BenchEnsemble servers, Launcher launcher) throws IOException {
+    void measure(String kind, BenchEnsemble servers, ServerProcessLauncher launcher) throws IOException {
         run(servers, () -> new DataWorkload("writes", 16, 4, 1024, 0), 6 * seconds);
         for (Supplier<Workload> workload : Suite.of("writes")) {
             measure(kind, servers, workload);
@@ -73,14 +73,14 @@ final class AllocationCommand extends ServersCommand {
     }
 
     private static void run(BenchEnsemble servers, Supplier<Workload> workload, double seconds) throws IOException {
-        try (Load load = servers.open(workload.get())) {
+        try (LoadGenerator load = servers.open(workload.get())) {
             load.run(0, seconds, servers::cpuSeconds);
         }
     }
 
     private void measure(String kind, BenchEnsemble servers, Supplier<Workload> workload) throws IOException {
         List<JavaMemory> memories = new ArrayList<>();
-        try (Load load = servers.open(workload.get())) {
+        try (LoadGenerator load = servers.open(workload.get())) {
             for (ServerProcess server : servers.processes()) {
                 memories.add(JavaMemory.of(server));
             }

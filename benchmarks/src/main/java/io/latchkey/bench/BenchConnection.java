@@ -1,7 +1,7 @@
 package io.latchkey.bench;
 
-import io.latchkey.protocol.Extension;
 import io.latchkey.protocol.OpCode;
+import io.latchkey.protocol.ProtocolExtension;
 import io.latchkey.protocol.Xid;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -63,7 +63,7 @@ final class BenchConnection {
             throw new IOException("can't connect to " + server + ": " + e, e);
         }
         channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
-        channel.write(ByteBuffer.wrap(Frames.connect(SESSION_TIMEOUT_MS, extended)));
+        channel.write(ByteBuffer.wrap(ZkRequestFrames.connect(SESSION_TIMEOUT_MS, extended)));
     }
 
     /** Waits until the server has given a session; from then on the connection belongs to the selector. */
@@ -82,8 +82,8 @@ final class BenchConnection {
         }
         in.position(ANSWER_BYTES);
         pushedTo = in.remaining() >= 2 * Integer.BYTES
-                && in.getInt() == Extension.MAGIC
-                && in.getInt() >= Extension.PUSHED;
+                && in.getInt() == ProtocolExtension.MAGIC
+                && in.getInt() >= ProtocolExtension.PUSHED;
         in.clear();
         channel.configureBlocking(false);
         key = channel.register(selector, SelectionKey.OP_READ, this);
@@ -112,13 +112,13 @@ final class BenchConnection {
     }
 
     void ping() {
-        queue(new Request(Xid.PING, -1, System.nanoTime()), Frames.of(OpCode.PING));
+        queue(new Request(Xid.PING, -1, System.nanoTime()), ZkRequestFrames.of(OpCode.PING));
     }
 
     /** Asks the server to end the session; {@link #ended} turns true when it has. */
     void end() throws IOException {
         ending = true;
-        send(-1, Frames.of(OpCode.CLOSE_SESSION));
+        send(-1, ZkRequestFrames.of(OpCode.CLOSE_SESSION));
         flush();
     }
 
@@ -128,7 +128,7 @@ final class BenchConnection {
 
     private void queue(Request request, byte[] frame) {
         pending.add(request);
-        ByteBuffer.wrap(frame).putInt(Frames.XID_AT, request.xid());
+        ByteBuffer.wrap(frame).putInt(ZkRequestFrames.XID_AT, request.xid());
         if (out.remaining() < frame.length) {
             ByteBuffer bigger = ByteBuffer.allocate(Math.max(out.capacity() * 2, out.position() + frame.length));
             bigger.put(out.flip());

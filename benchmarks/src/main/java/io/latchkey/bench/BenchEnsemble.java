@@ -54,7 +54,7 @@ record BenchEnsemble(String name, ServerKind kind, List<InetSocketAddress> serve
     }
 
     /** Connects the workload's clients and prepares it. */
-    Load open(Workload workload) throws IOException {
+    LoadGenerator open(Workload workload) throws IOException {
         return kind.open(servers, workload);
     }
 
@@ -170,7 +170,7 @@ record BenchEnsemble(String name, ServerKind kind, List<InetSocketAddress> serve
         boolean serves(ServerProcess server);
 
         /** Connects the workload's clients, spread evenly over the servers, and prepares it. */
-        Load open(List<InetSocketAddress> servers, Workload workload) throws IOException;
+        LoadGenerator open(List<InetSocketAddress> servers, Workload workload) throws IOException;
     }
 
     /**
@@ -222,8 +222,8 @@ record BenchEnsemble(String name, ServerKind kind, List<InetSocketAddress> serve
         }
 
         @Override
-        public Load open(List<InetSocketAddress> servers, Workload workload) throws IOException {
-            return BenchLoop.open(servers, workload);
+        public LoadGenerator open(List<InetSocketAddress> servers, Workload workload) throws IOException {
+            return ZkLoadGenerator.open(servers, workload);
         }
     }
 }

@@ -201,10 +201,10 @@ public final class BenchMain implements Callable<Integer> {
         if (second != null) {
             checkSuites(second);
         }
-        if (first.equals(Launcher.ETCD) || Launcher.ETCD.equals(second)) {
+        if (first.equals(ServerProcessLauncher.ETCD) || ServerProcessLauncher.ETCD.equals(second)) {
             System.out.println(new EtcdServers(etcd).version());
         }
-        if (Launcher.starts(first) || (second != null && Launcher.starts(second))) {
+        if (ServerProcessLauncher.starts(first) || (second != null && ServerProcessLauncher.starts(second))) {
             for (int n : nodes) {
                 measureBelow(null, launcher -> measureStarted(launcher, first, second, n, workloads));
             }
@@ -232,11 +232,11 @@ public final class BenchMain implements Callable<Integer> {
     }
 
     private void checkSuites(String where) {
-        List<String> known = Launcher.suites(where);
+        List<String> known = ServerProcessLauncher.suites(where);
         check(
                 suites.stream().allMatch(suite -> known.contains(suite.toLowerCase(Locale.ROOT))),
                 "with " + where + ", the only suites are: " + String.join(", ", known));
-        check(!where.equals(Launcher.REDIS) || nodes.equals(List.of(1)), "redis is one server: --nodes 1");
+        check(!where.equals(ServerProcessLauncher.REDIS) || nodes.equals(List.of(1)), "redis is one server: --nodes 1");
     }
 
     private BenchEnsemble ensemble(String addresses) {
@@ -261,22 +261,26 @@ public final class BenchMain implements Callable<Integer> {
     }
 
     private void measureStarted(
-            Launcher launcher, String one, @Nullable String other, int n, List<Supplier<Workload>> workloads)
+            ServerProcessLauncher launcher,
+            String one,
+            @Nullable String other,
+            int n,
+            List<Supplier<Workload>> workloads)
             throws IOException, InterruptedException {
-        String first = other == null ? one : Launcher.besides(other, one);
-        String second = other == null ? null : Launcher.besides(one, other);
+        String first = other == null ? one : ServerProcessLauncher.besides(other, one);
+        String second = other == null ? null : ServerProcessLauncher.besides(one, other);
         System.err.println("starting servers below " + launcher.dir() + " ...");
-        try (BenchEnsemble a = Launcher.starts(first) ? launcher.start(first, "A", n) : ensemble(first);
+        try (BenchEnsemble a = ServerProcessLauncher.starts(first) ? launcher.start(first, "A", n) : ensemble(first);
                 BenchEnsemble b = second == null
                         ? null
-                        : Launcher.starts(second) ? launcher.start(second, "B", n) : ensemble(second)) {
+                        : ServerProcessLauncher.starts(second) ? launcher.start(second, "B", n) : ensemble(second)) {
             measure(a, b, workloads, warmUp(WARM_UP_SECONDS_STARTED));
         }
     }
 
     /** Starts servers, and prints what it finds. */
     interface Measurement {
-        void run(Launcher launcher) throws Exception;
+        void run(ServerProcessLauncher launcher) throws Exception;
     }
 
     /**
@@ -293,7 +297,7 @@ public final class BenchMain implements Callable<Integer> {
         Path javaHome = Path.of(System.getProperty("java.home"));
         String classPath = System.getProperty("java.class.path");
         try {
-            measurement.run(new Launcher(javaHome, classPath, jar, jvmOptions, etcd, data));
+            measurement.run(new ServerProcessLauncher(javaHome, classPath, jar, jvmOptions, etcd, data));
         } catch (IOException e) {
             throw new IOException(e.getMessage() + " (data and logs are kept below " + data + ")", e);
         }
@@ -356,7 +360,7 @@ public final class BenchMain implements Callable<Integer> {
                             BLOCK_BYTES,
                             syncs.getValueAtPercentile(50) / 1e3,
                             syncs.getValueAtPercentile(99) / 1e3,
-                            String.join(" ", Launcher.SAME_FOR_BOTH));
+                            String.join(" ", ServerProcessLauncher.SAME_FOR_BOTH));
         }
 
         private static Histogram syncNanos(Path dir) throws IOException {

@@ -1,6 +1,6 @@
 package io.latchkey.bench;
 
-import io.latchkey.bench.Series.Slice;
+import io.latchkey.bench.MeasurementSeries.Slice;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.util.ArrayList;
@@ -75,22 +75,24 @@ record Comparison(BenchEnsemble first, @Nullable BenchEnsemble second, int round
         int warmUp = Math.max(1, (int) Math.ceil(warmUpSeconds / seconds));
         Rounds all = run(plan, warmUp + rounds, seconds);
         String name = plan.get().name();
-        Series a = new Series(all.a().subList(warmUp, all.a().size()));
+        MeasurementSeries a =
+                new MeasurementSeries(all.a().subList(warmUp, all.a().size()));
         out.println(
                 second == null
                         ? alone(name, a)
                         : compared(
                                 name,
                                 a,
-                                new Series(all.b().subList(warmUp, all.b().size()))));
+                                new MeasurementSeries(
+                                        all.b().subList(warmUp, all.b().size()))));
         out.flush();
     }
 
     private Rounds run(Supplier<Workload> plan, int slices, double sliceSeconds)
             throws IOException, InterruptedException {
         BenchEnsemble other = second;
-        try (Load left = first.open(plan.get());
-                Load right = other == null ? null : other.open(plan.get())) {
+        try (LoadGenerator left = first.open(plan.get());
+                LoadGenerator right = other == null ? null : other.open(plan.get())) {
             return Rounds.of(
                     slices,
                     sliceSeconds / WARM_UP_PART,
@@ -102,12 +104,12 @@ record Comparison(BenchEnsemble first, @Nullable BenchEnsemble second, int round
         }
     }
 
-    private static String alone(String name, Series a) {
+    private static String alone(String name, MeasurementSeries a) {
         return "| %s | %,.0f | %,.0f | %,.0f | %s |"
                 .formatted(name, a.perSecond(), a.micros(50), a.micros(99), cpu(a.cpuPerThousand()));
     }
 
-    private static String compared(String name, Series a, Series b) {
+    private static String compared(String name, MeasurementSeries a, MeasurementSeries b) {
         double cpuRatio = a.cpuPerThousand() / b.cpuPerThousand();
         return "| %s | %,.0f | %,.0f | %s | %,.0f | %,.0f | %,.0f | %,.0f | %s | %s | %s |"
                 .formatted(

@@ -60,27 +60,27 @@ class DataWorkload implements Workload {
     }
 
     @Override
-    public void prepare(BenchLoop loop, List<BenchConnection> all) throws IOException {
-        base = Frames.newPath("data");
+    public void prepare(ZkLoadGenerator loop, List<BenchConnection> all) throws IOException {
+        base = ZkRequestFrames.newPath("data");
         BenchConnection first = all.get(0);
-        loop.call(first, Frames.create(base, new byte[0]));
+        loop.call(first, ZkRequestFrames.create(base, new byte[0]));
         for (BenchConnection c : all) {
             String path = base + "/" + c.id;
-            loop.call(c, Frames.create(path, data));
-            reads.add(Frames.getData(path));
-            writes.add(Frames.setData(path, data));
+            loop.call(c, ZkRequestFrames.create(path, data));
+            reads.add(ZkRequestFrames.getData(path));
+            writes.add(ZkRequestFrames.setData(path, data));
         }
     }
 
     @Override
-    public void issue(BenchLoop loop, BenchConnection c) {
+    public void issue(ZkLoadGenerator loop, BenchConnection c) {
         boolean read = readShare >= 1 || (readShare > 0 && random.nextDouble() < readShare);
         // the same frame each time but for its xid: the tool's own work must stay small beside the server's
         c.send(read ? READ : WRITE, (read ? reads : writes).get(c.id));
     }
 
     @Override
-    public void onReply(BenchLoop loop, BenchConnection c, BenchConnection.Request request, ByteBuffer body)
+    public void onReply(ZkLoadGenerator loop, BenchConnection c, BenchConnection.Request request, ByteBuffer body)
             throws IOException {
         if (request.tag() == READ && body.getInt() != data.length) {
             throw new IOException("a read gave other data than was written");
@@ -89,11 +89,11 @@ class DataWorkload implements Workload {
     }
 
     @Override
-    public void cleanUp(BenchLoop loop, List<BenchConnection> all) throws IOException {
+    public void cleanUp(ZkLoadGenerator loop, List<BenchConnection> all) throws IOException {
         BenchConnection first = all.get(0);
         for (BenchConnection c : all) {
-            loop.call(first, Frames.delete(base + "/" + c.id));
+            loop.call(first, ZkRequestFrames.delete(base + "/" + c.id));
         }
-        loop.call(first, Frames.delete(base));
+        loop.call(first, ZkRequestFrames.delete(base));
     }
 }

@@ -42,23 +42,23 @@ final class DeliveryWorkload extends FanOutWorkload {
     }
 
     @Override
-    String make(BenchLoop loop, BenchConnection writer) throws IOException {
+    String make(ZkLoadGenerator loop, BenchConnection writer) throws IOException {
         pushed = writer.isPushedTo();
-        loop.callAnyhow(writer, Frames.create("/config", new byte[0]));
-        folder = "/config" + Frames.newPath("delivery");
+        loop.callAnyhow(writer, ZkRequestFrames.create("/config", new byte[0]));
+        folder = "/config" + ZkRequestFrames.newPath("delivery");
         String znode = folder + "/pool.max";
-        loop.call(writer, Frames.create(folder, null));
-        loop.call(writer, Frames.create(znode, value()));
+        loop.call(writer, ZkRequestFrames.create(folder, null));
+        loop.call(writer, ZkRequestFrames.create(znode, value()));
         return znode;
     }
 
     @Override
     byte[] listen(BenchConnection client, String znode) {
-        return pushed ? Frames.follow(folder, client.id) : Frames.addPersistentWatch(znode);
+        return pushed ? ZkRequestFrames.follow(folder, client.id) : ZkRequestFrames.addPersistentWatch(znode);
     }
 
     @Override
-    public void onReply(BenchLoop loop, BenchConnection c, BenchConnection.Request request, ByteBuffer body)
+    public void onReply(ZkLoadGenerator loop, BenchConnection c, BenchConnection.Request request, ByteBuffer body)
             throws IOException {
         if (c.id == 0) {
             acknowledged(loop);
@@ -68,21 +68,21 @@ final class DeliveryWorkload extends FanOutWorkload {
     }
 
     @Override
-    public void onEvent(BenchLoop loop, BenchConnection c) throws IOException {
+    public void onEvent(ZkLoadGenerator loop, BenchConnection c) throws IOException {
         if (!fanOut.isAwaited()) {
             return; // the values at the beginning
         } else if (pushed) {
             received(loop);
         } else {
-            c.send(0, Frames.getData(path()));
+            c.send(0, ZkRequestFrames.getData(path()));
             c.flush();
         }
     }
 
     @Override
-    public void cleanUp(BenchLoop loop, List<BenchConnection> clients) throws IOException {
+    public void cleanUp(ZkLoadGenerator loop, List<BenchConnection> clients) throws IOException {
         super.cleanUp(loop, clients);
         BenchConnection writer = clients.get(0);
-        loop.call(writer, Frames.delete(folder));
+        loop.call(writer, ZkRequestFrames.delete(folder));
     }
 }

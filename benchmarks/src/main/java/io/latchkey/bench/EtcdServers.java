@@ -97,7 +97,7 @@ record EtcdServers(String program) implements ServerKind {
     }
 
     @Override
-    public Load open(List<InetSocketAddress> servers, Workload workload) throws IOException {
+    public LoadGenerator open(List<InetSocketAddress> servers, Workload workload) throws IOException {
         if (workload instanceof DeliveryWorkload delivery) {
             return EtcdDelivery.open(servers, delivery);
         }
@@ -109,7 +109,7 @@ record EtcdServers(String program) implements ServerKind {
 
     /** Writes of a {@link DataWorkload} at etcd. */
     private static final class EtcdWrites extends WaitingWrites implements EtcdConnection.Listener {
-        private final String key = Frames.newPath("data");
+        private final String key = ZkRequestFrames.newPath("data");
         private final byte[] data;
         private final List<EtcdConnection> clients = new ArrayList<>();
 
@@ -153,7 +153,7 @@ record EtcdServers(String program) implements ServerKind {
     private static final class EtcdDelivery extends NettyLoad implements EtcdConnection.Listener {
         private final DeliveryWorkload plan;
         private final FanOut fanOut;
-        private final String key = Frames.newPath("delivery");
+        private final String key = ZkRequestFrames.newPath("delivery");
         private final List<EtcdConnection> clients = new ArrayList<>();
         private int watching;
 

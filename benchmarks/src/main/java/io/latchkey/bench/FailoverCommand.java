@@ -75,7 +75,7 @@ final class FailoverCommand extends MeasuringCommand {
     }
 
     @Override
-    void measure(Launcher launcher) throws IOException, InterruptedException {
+    void measure(ServerProcessLauncher launcher) throws IOException, InterruptedException {
         System.out.println("| servers | leader | times | median ms | least | most | connections lost | writes lost |");
         System.out.println("| --- | --- | ---: | ---: | ---: | ---: | ---: | ---: |");
         for (String kind : kinds) {
@@ -163,7 +163,7 @@ final class FailoverCommand extends MeasuringCommand {
         record Outage(double millis, int connectionsLost, int writesLost) {}
 
         private final BenchEnsemble ensemble;
-        private final String path = Frames.newPath("failover");
+        private final String path = ZkRequestFrames.newPath("failover");
 
         /** @param ensemble three servers, started here */
         Failover(BenchEnsemble ensemble) {
@@ -321,8 +321,8 @@ final class FailoverCommand extends MeasuringCommand {
 
             private void write(BenchConnection connection, Selector selector) throws IOException {
                 // as a rule it is there already
-                connection.send(CREATE, Frames.create(path, new byte[0]));
-                byte[] frame = Frames.setData(path, new byte[DATA_BYTES]);
+                connection.send(CREATE, ZkRequestFrames.create(path, new byte[0]));
+                byte[] frame = ZkRequestFrames.setData(path, new byte[DATA_BYTES]);
                 while (!ending) {
                     if (connection.outstanding() < OUTSTANDING_MAX) {
                         connection.send(WRITE, frame);

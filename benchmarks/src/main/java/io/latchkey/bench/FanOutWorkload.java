@@ -14,7 +14,7 @@ abstract class FanOutWorkload implements Workload {
     }
 
     /** Makes the znode and tells its path. */
-    abstract String make(BenchLoop loop, BenchConnection writer) throws IOException;
+    abstract String make(ZkLoadGenerator loop, BenchConnection writer) throws IOException;
 
     /** The request by which a client asks to hear of it. */
     abstract byte[] listen(BenchConnection client, String znode);
@@ -32,36 +32,36 @@ abstract class FanOutWorkload implements Workload {
     }
 
     @Override
-    public void prepare(BenchLoop loop, List<BenchConnection> clients) throws IOException {
+    public void prepare(ZkLoadGenerator loop, List<BenchConnection> clients) throws IOException {
         all = clients;
         path = make(loop, clients.get(0));
         for (BenchConnection c : clients.subList(1, clients.size())) {
-            loop.call(c, Frames.sync(path)); // or it may hear of the creation too
+            loop.call(c, ZkRequestFrames.sync(path)); // or it may hear of the creation too
             loop.call(c, listen(c, path));
         }
     }
 
     @Override
-    public void issue(BenchLoop loop, BenchConnection c) {
+    public void issue(ZkLoadGenerator loop, BenchConnection c) {
         if (c.id == 0 && fanOut.isOver()) {
             fanOut.begin();
-            c.send(0, Frames.setData(path, value()));
+            c.send(0, ZkRequestFrames.setData(path, value()));
         }
     }
 
-    final void acknowledged(BenchLoop loop) throws IOException {
+    final void acknowledged(ZkLoadGenerator loop) throws IOException {
         fanOut.acknowledge();
         goOn(loop);
     }
 
-    final void received(BenchLoop loop) throws IOException {
+    final void received(ZkLoadGenerator loop) throws IOException {
         if (fanOut.receive()) {
             loop.record(fanOut.startedNanos());
         }
         goOn(loop);
     }
 
-    private void goOn(BenchLoop loop) throws IOException {
+    private void goOn(ZkLoadGenerator loop) throws IOException {
         if (fanOut.isOver()) {
             loop.wake(all.get(0));
         }
@@ -73,9 +73,9 @@ abstract class FanOutWorkload implements Workload {
     }
 
     @Override
-    public void cleanUp(BenchLoop loop, List<BenchConnection> clients) throws IOException {
+    public void cleanUp(ZkLoadGenerator loop, List<BenchConnection> clients) throws IOException {
         BenchConnection writer = clients.get(0);
-        loop.call(writer, Frames.delete(path));
+        loop.call(writer, ZkRequestFrames.delete(path));
     }
 
     /** One write after the other, each for many receivers. A write is over when it is acknowledged and all have it. */

@@ -1,6 +1,6 @@
 package io.latchkey.bench;
 
-import io.latchkey.bench.Series.Slice;
+import io.latchkey.bench.MeasurementSeries.Slice;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -60,7 +60,7 @@ final class GrowthCommand extends MeasuringCommand {
     }
 
     @Override
-    void measure(Launcher launcher) throws IOException, InterruptedException {
+    void measure(ServerProcessLauncher launcher) throws IOException, InterruptedException {
         System.out.println("\n| what | how many | writes/s | server CPU us a write | live heap MB |");
         System.out.println("| --- | ---: | ---: | ---: | ---: |");
         for (Growing growing : which) {
@@ -73,11 +73,12 @@ final class GrowthCommand extends MeasuringCommand {
         }
     }
 
-    private void measure(Launcher launcher, Growing growing, int size) throws IOException, InterruptedException {
+    private void measure(ServerProcessLauncher launcher, Growing growing, int size)
+            throws IOException, InterruptedException {
         GrowthWorkload workload = new GrowthWorkload(growing, size);
         System.err.println(workload.name() + " ...");
         try (BenchEnsemble server = launcher.startReady(1, List.of("-Xmx" + heap), List.of());
-                BenchLoop loop = BenchLoop.open(server.servers(), workload)) {
+                ZkLoadGenerator loop = ZkLoadGenerator.open(server.servers(), workload)) {
             loop.runUntil(workload::isGrown);
             Slice slice = loop.run(seconds, seconds, server::cpuSeconds);
             System.out.printf(
@@ -129,12 +130,12 @@ final class GrowthCommand extends MeasuringCommand {
         }
 
         @Override
-        public void prepare(BenchLoop loop, List<BenchConnection> clients) throws IOException {
+        public void prepare(ZkLoadGenerator loop, List<BenchConnection> clients) throws IOException {
             growing.prepare(loop, clients.get(0), size);
         }
 
         @Override
-        public void issue(BenchLoop loop, BenchConnection client) {
+        public void issue(ZkLoadGenerator loop, BenchConnection client) {
             if (added < size) {
                 client.send(ADD, growing.add(added++));
             } else if (isGrown() && client.id == 0) {
@@ -143,7 +144,8 @@ final class GrowthCommand extends MeasuringCommand {
         }
 
         @Override
-        public void onReply(BenchLoop loop, BenchConnection client, BenchConnection.Request request, ByteBuffer body) {
+        public void onReply(
+                ZkLoadGenerator loop, BenchConnection client, BenchConnection.Request request, ByteBuffer body) {
             if (request.tag() == ADD) {
                 answered++;
             } else {
@@ -156,10 +158,10 @@ final class GrowthCommand extends MeasuringCommand {
     enum Growing {
         ZNODES("znodes", 10_000, 10_000_000) {
             @Override
-            void prepare(BenchLoop loop, BenchConnection client, int size) throws IOException {
+            void prepare(ZkLoadGenerator loop, BenchConnection client, int size) throws IOException {
                 super.prepare(loop, client, size);
                 for (int folder = 0; folder * FOLDER < size; folder++) {
-                    loop.call(client, Frames.create(BASE + "/" + folder, DATA));
+                    loop.call(client, ZkRequestFrames.create(BASE + "/" + folder, DATA));
                 }
             }
 
@@ -169,25 +171,25 @@ final class GrowthCommand extends MeasuringCommand {
 
             @Override
             byte[] add(int i) {
-                return Frames.create(path(i), DATA);
+                return ZkRequestFrames.create(path(i), DATA);
             }
 
             @Override
             byte[] write(int size, long number) {
-                return Frames.setData(path(number * STRIDE % size), DATA);
+                return ZkRequestFrames.setData(path(number * STRIDE % size), DATA);
             }
         },
 
         CHILDREN("children of one znode", 1_000, 1_000_000) {
             @Override
             byte[] add(int i) {
-                return Frames.create(BASE + "/" + i, DATA);
+                return ZkRequestFrames.create(BASE + "/" + i, DATA);
             }
 
             @Override
             byte[] write(int size, long number) {
                 String path = BASE + "/" + (size + number / 2);
-                return number % 2 == 0 ? Frames.create(path, DATA) : Frames.delete(path);
+                return number % 2 == 0 ? ZkRequestFrames.create(path, DATA) : ZkRequestFrames.delete(path);
             }
         },
 
@@ -200,34 +202,34 @@ final class GrowthCommand extends MeasuringCommand {
 
             @Override
             byte[] add(int i) {
-                return Frames.addPersistentWatch(BASE + "/" + i);
+                return ZkRequestFrames.addPersistentWatch(BASE + "/" + i);
             }
 
             /** Each has one event. */
             @Override
             byte[] write(int size, long number) {
                 String path = BASE + "/" + number / 2 * STRIDE % size;
-                return number % 2 == 0 ? Frames.create(path, DATA) : Frames.delete(path);
+                return number % 2 == 0 ? ZkRequestFrames.create(path, DATA) : ZkRequestFrames.delete(path);
             }
         },
 
         KEYS("keys of a namespace", 100, 100_000) {
             @Override
-            void prepare(BenchLoop loop, BenchConnection client, int size) throws IOException {
-                loop.callAnyhow(client, Frames.create("/config", null));
-                loop.call(client, Frames.create(NAMESPACE, null));
+            void prepare(ZkLoadGenerator loop, BenchConnection client, int size) throws IOException {
+                loop.callAnyhow(client, ZkRequestFrames.create("/config", null));
+                loop.call(client, ZkRequestFrames.create(NAMESPACE, null));
             }
 
             @Override
             byte[] add(int i) {
-                return Frames.create(NAMESPACE + "/" + i, DATA);
+                return ZkRequestFrames.create(NAMESPACE + "/" + i, DATA);
             }
 
             /** Another value each time, since the same one makes no version. */
             @Override
             byte[] write(int size, long number) {
                 byte[] value = Long.toString(number).getBytes(StandardCharsets.US_ASCII);
-                return Frames.setData(NAMESPACE + "/" + number * STRIDE % size, value);
+                return ZkRequestFrames.setData(NAMESPACE + "/" + number * STRIDE % size, value);
             }
         },
 
@@ -238,15 +240,15 @@ final class GrowthCommand extends MeasuringCommand {
 
             @Override
             byte[] add(int i) {
-                return Frames.create(entry(i), DATA, CreateMode.EPHEMERAL);
+                return ZkRequestFrames.create(entry(i), DATA, CreateMode.EPHEMERAL);
             }
 
             /** The holder goes, or somebody new comes. */
             @Override
             byte[] write(int size, long number) {
                 return number % 2 == 0
-                        ? Frames.delete(entry(number / 2))
-                        : Frames.create(entry(size + number / 2), DATA, CreateMode.EPHEMERAL);
+                        ? ZkRequestFrames.delete(entry(number / 2))
+                        : ZkRequestFrames.create(entry(size + number / 2), DATA, CreateMode.EPHEMERAL);
             }
         };
 
@@ -283,8 +285,8 @@ final class GrowthCommand extends MeasuringCommand {
         }
 
         /** Makes what all of them need. */
-        void prepare(BenchLoop loop, BenchConnection client, int size) throws IOException {
-            loop.call(client, Frames.create(BASE, DATA));
+        void prepare(ZkLoadGenerator loop, BenchConnection client, int size) throws IOException {
+            loop.call(client, ZkRequestFrames.create(BASE, DATA));
         }
 
         /** Makes the next one; they count from 0. */

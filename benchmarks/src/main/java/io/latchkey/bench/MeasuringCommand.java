@@ -25,7 +25,7 @@ abstract class MeasuringCommand implements Callable<Integer> {
     void checkOptions() {}
 
     /** Prints what it finds. */
-    abstract void measure(Launcher launcher) throws Exception;
+    abstract void measure(ServerProcessLauncher launcher) throws Exception;
 
     final void check(boolean holds, String otherwise) {
         tool().check(holds, otherwise);
@@ -62,11 +62,11 @@ abstract class MeasuringCommand implements Callable<Integer> {
         abstract int nodes();
 
         /** How they are started. */
-        Launcher prepared(Launcher usual) throws IOException {
+        ServerProcessLauncher prepared(ServerProcessLauncher usual) throws IOException {
             return usual;
         }
 
-        abstract void measure(String kind, BenchEnsemble servers, Launcher launcher)
+        abstract void measure(String kind, BenchEnsemble servers, ServerProcessLauncher launcher)
                 throws IOException, InterruptedException;
 
         @Override
@@ -77,9 +77,9 @@ abstract class MeasuringCommand implements Callable<Integer> {
         }
 
         @Override
-        final void measure(Launcher usual) throws IOException, InterruptedException {
+        final void measure(ServerProcessLauncher usual) throws IOException, InterruptedException {
             System.out.println("\n" + head());
-            Launcher launcher = prepared(usual);
+            ServerProcessLauncher launcher = prepared(usual);
             for (String kind : kinds) {
                 System.err.println(kind + " ...");
                 try (BenchEnsemble servers = launcher.start(kind, kind, nodes())) {

@@ -10,9 +10,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Clients that don't speak ZooKeeper's protocol. Netty's event loop runs in the thread that measures, as the sockets of
- * {@link BenchLoop} do.
+ * {@link ZkLoadGenerator} do.
  */
-abstract class NettyLoad extends Load {
+abstract class NettyLoad extends LoadGenerator {
     final ManualIoEventLoop loop = new ManualIoEventLoop(Thread.currentThread(), NioIoHandler.newFactory());
     private boolean closing;
     private @Nullable String failure;

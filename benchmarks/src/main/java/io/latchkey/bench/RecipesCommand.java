@@ -1,8 +1,8 @@
 package io.latchkey.bench;
 
 import io.latchkey.bench.Comparison.Rounds;
+import io.latchkey.bench.MeasurementSeries.Slice;
 import io.latchkey.bench.RecipesCommand.LockRun.LockUser;
-import io.latchkey.bench.Series.Slice;
 import io.latchkey.client.AcquireOptions;
 import io.latchkey.client.DLock;
 import io.latchkey.client.LockClient;
@@ -122,7 +122,7 @@ final class RecipesCommand extends MeasuringCommand {
     }
 
     @Override
-    void measure(Launcher launcher) throws Exception {
+    void measure(ServerProcessLauncher launcher) throws Exception {
         try (BenchEnsemble a = launcher.start("latchkey", "A", SERVERS);
                 BenchEnsemble b = other(launcher)) {
             System.out.printf(
@@ -149,7 +149,7 @@ final class RecipesCommand extends MeasuringCommand {
         }
     }
 
-    private BenchEnsemble other(Launcher launcher) throws IOException, InterruptedException {
+    private BenchEnsemble other(ServerProcessLauncher launcher) throws IOException, InterruptedException {
         return otherJar == null
                 ? launcher.start("zookeeper", "B", SERVERS)
                 : launcher.with(otherJar).start("latchkey", "B", SERVERS);
@@ -189,10 +189,10 @@ final class RecipesCommand extends MeasuringCommand {
         // in turns too: the first pause and the first end of a queue make Java compile much of a server anew
         Rounds.of((int) Math.ceil(warmUp / (seconds * 1.5)), seconds / 2, seconds, first, second);
         Rounds all = Rounds.of(rounds, seconds / 2, seconds, first, second);
-        print(name, new Series(all.a()), new Series(all.b()));
+        print(name, new MeasurementSeries(all.a()), new MeasurementSeries(all.b()));
     }
 
-    private static void print(String name, Series a, Series b) {
+    private static void print(String name, MeasurementSeries a, MeasurementSeries b) {
         System.out.printf(
                 "| %s | %,.0f | %,.0f | %s | %,.0f | %,.0f | **%.2f** | %.4f | %.4f | **%.2f** |%n",
                 name,

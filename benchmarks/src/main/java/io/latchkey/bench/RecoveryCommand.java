@@ -13,7 +13,7 @@ import picocli.CommandLine.Option;
         name = "recovery",
         description = "Measures the restart of servers after kill -9: from the start of the process, or of all, until"
                 + " the last of them serves.")
-final class RecoveryCommand extends StartedCommand {
+final class RecoveryCommand extends ManagedClusterCommand {
     @Option(
             names = "--rounds",
             defaultValue = "5",

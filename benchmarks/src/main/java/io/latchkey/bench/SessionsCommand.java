@@ -70,7 +70,8 @@ final class SessionsCommand extends ServersCommand {
     }
 
     @Override
-    void measure(String kind, BenchEnsemble servers, Launcher launcher) throws IOException, InterruptedException {
+    void measure(String kind, BenchEnsemble servers, ServerProcessLauncher launcher)
+            throws IOException, InterruptedException {
         List<HolderProcess> holders = new ArrayList<>();
         try {
             for (ServerProcess server : servers.processes()) {
@@ -110,7 +111,7 @@ final class SessionsCommand extends ServersCommand {
         }
     }
 
-    private static double heap(BenchEnsemble servers, Launcher launcher) throws IOException {
+    private static double heap(BenchEnsemble servers, ServerProcessLauncher launcher) throws IOException {
         double bytes = 0;
         for (ServerProcess server : servers.processes()) {
             bytes += server.liveHeapBytes(launcher.javaHome());
@@ -135,7 +136,8 @@ final class SessionsCommand extends ServersCommand {
          *
          * @param before how many sessions come and go first
          */
-        static HolderProcess start(Launcher launcher, int port, int before, int sessions) throws IOException {
+        static HolderProcess start(ServerProcessLauncher launcher, int port, int before, int sessions)
+                throws IOException {
             List<String> command = List.of(
                     launcher.javaHome().resolve("bin").resolve("java").toString(),
                     "-Xmx1g",

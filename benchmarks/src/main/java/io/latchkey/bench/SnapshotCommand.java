@@ -13,7 +13,7 @@ import picocli.CommandLine.Option;
         name = "snapshot",
         description =
                 "Measures how long writes take while a server writes a snapshot, and while none does, in one run.")
-final class SnapshotCommand extends StartedCommand {
+final class SnapshotCommand extends ManagedClusterCommand {
     private static final long LOOK_EVERY_NANOS = 5_000_000;
     private static final double SLICE_SECONDS = 1;
 
@@ -46,7 +46,7 @@ final class SnapshotCommand extends StartedCommand {
     @Override
     void measure(BenchEnsemble ensemble) throws IOException {
         Watched writes = new Watched(ensemble);
-        try (BenchLoop loop = BenchLoop.open(ensemble.servers(), writes)) {
+        try (ZkLoadGenerator loop = ZkLoadGenerator.open(ensemble.servers(), writes)) {
             loop.run(10, SLICE_SECONDS, ensemble::cpuSeconds);
             writes.forget();
             for (int i = 0; i < seconds; i++) {
@@ -105,7 +105,7 @@ final class SnapshotCommand extends StartedCommand {
         }
 
         @Override
-        public void onReply(BenchLoop loop, BenchConnection c, BenchConnection.Request request, ByteBuffer body)
+        public void onReply(ZkLoadGenerator loop, BenchConnection c, BenchConnection.Request request, ByteBuffer body)
                 throws IOException {
             long now = System.nanoTime();
             if (now - lookedAt > LOOK_EVERY_NANOS) {

@@ -94,12 +94,12 @@ final class Suite {
         }
 
         @Override
-        public void prepare(BenchLoop loop, List<BenchConnection> all) throws IOException {
-            base = Frames.newPath("locks");
+        public void prepare(ZkLoadGenerator loop, List<BenchConnection> all) throws IOException {
+            base = ZkRequestFrames.newPath("locks");
             BenchConnection first = all.get(0);
-            loop.call(first, Frames.create(base, new byte[0]));
+            loop.call(first, ZkRequestFrames.create(base, new byte[0]));
             for (BenchConnection c : all) {
-                loop.call(c, Frames.create(lock(c), new byte[0]));
+                loop.call(c, ZkRequestFrames.create(lock(c), new byte[0]));
             }
         }
 
@@ -108,36 +108,36 @@ final class Suite {
         }
 
         @Override
-        public void issue(BenchLoop loop, BenchConnection c) {
+        public void issue(ZkLoadGenerator loop, BenchConnection c) {
             started[c.id] = System.nanoTime();
-            c.send(CREATED, Frames.create(lock(c) + "/lock-", new byte[0], CreateMode.EPHEMERAL_SEQUENTIAL));
+            c.send(CREATED, ZkRequestFrames.create(lock(c) + "/lock-", new byte[0], CreateMode.EPHEMERAL_SEQUENTIAL));
         }
 
         @Override
-        public void onReply(BenchLoop loop, BenchConnection c, BenchConnection.Request request, ByteBuffer body) {
+        public void onReply(ZkLoadGenerator loop, BenchConnection c, BenchConnection.Request request, ByteBuffer body) {
             switch (request.tag()) {
                 case CREATED -> {
-                    entries[c.id] = Frames.string(body);
-                    c.send(LISTED, Frames.getChildren(lock(c)));
+                    entries[c.id] = ZkRequestFrames.string(body);
+                    c.send(LISTED, ZkRequestFrames.getChildren(lock(c)));
                 }
-                case LISTED -> c.send(DELETED, Frames.delete(entries[c.id]));
+                case LISTED -> c.send(DELETED, ZkRequestFrames.delete(entries[c.id]));
                 case DELETED -> loop.record(started[c.id]);
                 default -> throw new IllegalStateException("received an unexpected response: " + request);
             }
         }
 
         @Override
-        public void cleanUp(BenchLoop loop, List<BenchConnection> all) throws IOException {
+        public void cleanUp(ZkLoadGenerator loop, List<BenchConnection> all) throws IOException {
             BenchConnection first = all.get(0);
             for (BenchConnection c : all) {
                 // the slice may have ended in the middle of a cycle
-                ByteBuffer children = loop.call(c, Frames.getChildren(lock(c)));
+                ByteBuffer children = loop.call(c, ZkRequestFrames.getChildren(lock(c)));
                 for (int left = children.getInt(); left > 0; left--) {
-                    loop.call(first, Frames.delete(lock(c) + "/" + Frames.string(children)));
+                    loop.call(first, ZkRequestFrames.delete(lock(c) + "/" + ZkRequestFrames.string(children)));
                 }
-                loop.call(first, Frames.delete(lock(c)));
+                loop.call(first, ZkRequestFrames.delete(lock(c)));
             }
-            loop.call(first, Frames.delete(base));
+            loop.call(first, ZkRequestFrames.delete(base));
         }
     }
 
@@ -158,15 +158,15 @@ final class Suite {
         }
 
         @Override
-        String make(BenchLoop loop, BenchConnection writer) throws IOException {
-            String znode = Frames.newPath("watch");
-            loop.call(writer, Frames.create(znode, data));
+        String make(ZkLoadGenerator loop, BenchConnection writer) throws IOException {
+            String znode = ZkRequestFrames.newPath("watch");
+            loop.call(writer, ZkRequestFrames.create(znode, data));
             return znode;
         }
 
         @Override
         byte[] listen(BenchConnection client, String znode) {
-            return Frames.addPersistentWatch(znode);
+            return ZkRequestFrames.addPersistentWatch(znode);
         }
 
         @Override
@@ -175,13 +175,13 @@ final class Suite {
         }
 
         @Override
-        public void onReply(BenchLoop loop, BenchConnection c, BenchConnection.Request request, ByteBuffer body)
+        public void onReply(ZkLoadGenerator loop, BenchConnection c, BenchConnection.Request request, ByteBuffer body)
                 throws IOException {
             acknowledged(loop);
         }
 
         @Override
-        public void onEvent(BenchLoop loop, BenchConnection c) throws IOException {
+        public void onEvent(ZkLoadGenerator loop, BenchConnection c) throws IOException {
             received(loop);
         }
     }

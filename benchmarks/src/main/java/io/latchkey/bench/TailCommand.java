@@ -67,7 +67,8 @@ final class TailCommand extends ServersCommand {
         }
 
         @Override
-        public void onReply(BenchLoop loop, BenchConnection client, BenchConnection.Request request, ByteBuffer body)
+        public void onReply(
+                ZkLoadGenerator loop, BenchConnection client, BenchConnection.Request request, ByteBuffer body)
                 throws IOException {
             spans.add(new Span(request.sentNanos(), System.nanoTime()));
             super.onReply(loop, client, request, body);
@@ -125,18 +126,19 @@ final class TailCommand extends ServersCommand {
 
     /** Servers that write down their pauses. */
     @Override
-    Launcher prepared(Launcher usual) throws IOException {
+    ServerProcessLauncher prepared(ServerProcessLauncher usual) throws IOException {
         Path options = usual.dir().resolve("jvm.options");
         String log = "-Xlog:safepoint:file=" + usual.dir() + "/%p.pauses:timenanos\n";
         Files.writeString(options, Files.readString(usual.jvmOptions()) + "\n" + log);
-        return new Launcher(usual.javaHome(), usual.classPath(), usual.jar(), options, usual.etcd(), usual.dir());
+        return new ServerProcessLauncher(
+                usual.javaHome(), usual.classPath(), usual.jar(), options, usual.etcd(), usual.dir());
     }
 
     @Override
-    void measure(String kind, BenchEnsemble servers, Launcher launcher) throws IOException {
+    void measure(String kind, BenchEnsemble servers, ServerProcessLauncher launcher) throws IOException {
         Noted writes = new Noted();
         try (Lateness lateness = new Lateness();
-                Load load = servers.open(writes)) {
+                LoadGenerator load = servers.open(writes)) {
             load.run(0, 6 * seconds, servers::cpuSeconds);
             writes.spans.clear();
             load.run(0, seconds, servers::cpuSeconds);

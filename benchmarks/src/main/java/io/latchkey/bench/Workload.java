@@ -23,17 +23,17 @@ interface Workload {
     }
 
     /** Makes what the workload needs; called before the clock starts, with all clients connected. */
-    void prepare(BenchLoop loop, List<BenchConnection> clients) throws IOException;
+    void prepare(ZkLoadGenerator loop, List<BenchConnection> clients) throws IOException;
 
     /** Sends one request, or does nothing if this client has nothing to send now. */
-    void issue(BenchLoop loop, BenchConnection client) throws IOException;
+    void issue(ZkLoadGenerator loop, BenchConnection client) throws IOException;
 
-    /** A reply came; ends an operation with {@link BenchLoop#record} where it does. */
-    void onReply(BenchLoop loop, BenchConnection client, BenchConnection.Request request, ByteBuffer body)
+    /** A reply came; ends an operation with {@link ZkLoadGenerator#record} where it does. */
+    void onReply(ZkLoadGenerator loop, BenchConnection client, BenchConnection.Request request, ByteBuffer body)
             throws IOException;
 
     /** A watch event came. */
-    default void onEvent(BenchLoop loop, BenchConnection client) throws IOException {}
+    default void onEvent(ZkLoadGenerator loop, BenchConnection client) throws IOException {}
 
     /** Whether nothing is to come any more but replies. */
     default boolean isOver() {
@@ -41,5 +41,5 @@ interface Workload {
     }
 
     /** Deletes what {@link #prepare} made, unless the servers go too; called when nothing is outstanding. */
-    default void cleanUp(BenchLoop loop, List<BenchConnection> clients) throws IOException {}
+    default void cleanUp(ZkLoadGenerator loop, List<BenchConnection> clients) throws IOException {}
 }

@@ -64,9 +64,11 @@ class BenchMainTest {
     /** The first user is made by HTTP. */
     @Test
     void a_server_beside_one_with_users_serves_http_too() {
-        assertThat(Launcher.besides("latchkey-with-users", "latchkey")).isEqualTo("latchkey-with-http");
-        assertThat(Launcher.besides("latchkey", "latchkey-with-users")).isEqualTo("latchkey-with-users");
-        assertThat(Launcher.besides("zookeeper", "latchkey")).isEqualTo("latchkey");
+        assertThat(ServerProcessLauncher.besides("latchkey-with-users", "latchkey"))
+                .isEqualTo("latchkey-with-http");
+        assertThat(ServerProcessLauncher.besides("latchkey", "latchkey-with-users"))
+                .isEqualTo("latchkey-with-users");
+        assertThat(ServerProcessLauncher.besides("zookeeper", "latchkey")).isEqualTo("latchkey");
     }
 
     @Test

@@ -18,7 +18,7 @@ class FailoverTest {
     void a_leader_is_killed_and_frozen_and_all_serve_afterwards() throws IOException, InterruptedException {
         // none of them runs long enough for Java's optimizing compiler to pay
         Path options = Files.writeString(dir.resolve("options"), "-XX:TieredStopAtLevel=1");
-        Launcher launcher = new Launcher(
+        ServerProcessLauncher launcher = new ServerProcessLauncher(
                 Path.of(System.getProperty("java.home")),
                 System.getProperty("java.class.path"),
                 dir.resolve("no.jar"),

@@ -1,6 +1,6 @@
 package io.latchkey.cli;
 
-import io.latchkey.cli.support.OtherPort;
+import io.latchkey.cli.support.PortDiscovery;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -109,8 +109,8 @@ final class EnvironmentDefaults implements IDefaultValueProvider {
     private String valueOf(String variable, String option) {
         String value = variable(variable);
         if (variable.equals(SERVER) && option.equals("--api") && !value.contains("://")) {
-            return OtherPort.OF_CLIENTS
-                    + value.strip().replaceFirst("/.*", "").replace(",", "," + OtherPort.OF_CLIENTS);
+            return PortDiscovery.OF_CLIENTS
+                    + value.strip().replaceFirst("/.*", "").replace(",", "," + PortDiscovery.OF_CLIENTS);
         }
         return variable.equals(API) && option.equals("--server") && !value.contains("://") ? "http://" + value : value;
     }

@@ -43,12 +43,12 @@ import io.latchkey.cli.server.ConfigCommand;
 import io.latchkey.cli.server.DevCommand;
 import io.latchkey.cli.server.ServerCommand;
 import io.latchkey.cli.server.SettingOptions;
-import io.latchkey.cli.support.CliFailure;
+import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.ClientCommand;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.Table;
 import io.latchkey.server.ProcessContext;
-import io.latchkey.server.settings.Suggestion;
+import io.latchkey.server.settings.NameSuggester;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
@@ -156,7 +156,7 @@ public final class LatchkeyCommand implements ClientCommand.Program {
         String[] sound;
         try {
             sound = DashedValue.marked(root, args);
-        } catch (CliFailure e) {
+        } catch (CliException e) {
             root.getErr().println("latchkey " + args[0] + ": " + Table.printable(String.valueOf(e.getMessage())));
             root.getErr().flush();
             return e.exitCode();
@@ -261,7 +261,7 @@ public final class LatchkeyCommand implements ClientCommand.Program {
         /**
          * The same arguments; if a word can only be the value, it is put behind {@code --}.
          *
-         * @throws CliFailure if the word can be the value or an option
+         * @throws CliException if the word can be the value or an option
          */
         static String[] marked(CommandLine root, String... args) {
             CommandLine put = root.getSubcommands().get(PUT);
@@ -303,7 +303,7 @@ public final class LatchkeyCommand implements ClientCommand.Program {
                 String otherwise = known.arity().max() == 0
                         ? ""
                         : "; to use the option, write: " + option + " " + value.substring(2);
-                throw new CliFailure(
+                throw new CliException(
                         ExitCode.USAGE,
                         "'" + value + "' is ambiguous: it can be the value or the option " + option
                                 + "; nothing was changed. To publish it, write: latchkey put " + key + " -- " + value
@@ -414,7 +414,7 @@ public final class LatchkeyCommand implements ClientCommand.Program {
             return commands.isEmpty()
                     ? "unexpected argument '" + word + "'"
                             + (has(spec, "VALUE") ? "; quote a value that contains spaces" : "")
-                    : "unknown command '" + word + "'" + Suggestion.among(commands, word);
+                    : "unknown command '" + word + "'" + NameSuggester.among(commands, word);
         }
 
         /** Who leaves out the first part of a long name is told all that go on like that. */
@@ -425,7 +425,7 @@ public final class LatchkeyCommand implements ClientCommand.Program {
                     .sorted()
                     .toList();
             return longer.isEmpty()
-                    ? Suggestion.among(options, word)
+                    ? NameSuggester.among(options, word)
                     : "; did you mean " + String.join(", ", longer) + "?";
         }
 

@@ -1,6 +1,6 @@
 package io.latchkey.cli;
 
-import io.latchkey.cli.server.ServerRun;
+import io.latchkey.cli.server.ServerLauncher;
 import io.latchkey.server.ProcessContext;
 import java.io.BufferedOutputStream;
 import java.io.File;
@@ -53,7 +53,7 @@ public final class Main {
 
     private static int run(ProcessContext context, String[] args) {
         PrintWriter err = utf8(System.err);
-        Integer plain = ServerRun.plainly(context, err, args);
+        Integer plain = ServerLauncher.plainly(context, err, args);
         if (plain != null) {
             return plain;
         }

@@ -3,7 +3,7 @@ package io.latchkey.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.latchkey.cli.locks.GuardedRun.ChildCommand;
+import io.latchkey.cli.locks.LockedProcessRunner.ChildCommand;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.client.testing.Ports;
 import java.io.IOException;

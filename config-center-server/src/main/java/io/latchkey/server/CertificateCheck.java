@@ -4,7 +4,7 @@ import io.latchkey.server.audit.AuditSyslog;
 import io.latchkey.server.peer.PeerConfig;
 import io.latchkey.server.peer.PeerCredentials;
 import io.latchkey.server.security.tls.ClientTls;
-import io.latchkey.server.security.tls.PortTls;
+import io.latchkey.server.security.tls.ServerTls;
 import io.latchkey.server.settings.ConfigException;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -23,18 +23,18 @@ public final class CertificateCheck {
      */
     public static void run(ServerConfig config) throws ConfigException {
         CertificateCheck check = new CertificateCheck();
-        PortTls.Config http = config.protection().http();
+        ServerTls.Config http = config.protection().http();
         if (http != null) {
-            check.load("the HTTP port", () -> PortTls.load(http));
+            check.load("the HTTP port", () -> ServerTls.load(http));
         }
         ServerConfig.ClientPort clients = config.protection().clients();
         if (clients != null) {
-            check.load("the client port", () -> PortTls.load(clients.tls()));
+            check.load("the client port", () -> ServerTls.load(clients.tls()));
         }
         PeerConfig peers = config.peers();
         PeerCredentials.Tls peerFiles = peers == null ? null : peers.trust().tls();
         if (peerFiles != null) {
-            check.load("the peer port", () -> PortTls.load(peerFiles.port()));
+            check.load("the peer port", () -> ServerTls.load(peerFiles.port()));
         }
         AuditSyslog.Collector syslog = config.protection().collector();
         if (syslog != null) {

@@ -12,7 +12,7 @@ import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.spi.ContextAwareBase;
 import ch.qos.logback.core.status.NopStatusListener;
 import ch.qos.logback.core.util.OptionHelper;
-import io.latchkey.server.common.LogTrace;
+import io.latchkey.server.common.TraceLogContext;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
@@ -31,7 +31,7 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
 
     private static final String PATTERN = "%d{yyyy-MM-dd HH:mm:ss.SSS} %-5level %logger{0}"
             + " %replace(%replace(%msg){'[\\p{Cntrl}]+', ' '})" + WITHOUT_BYTES
-            + "%replace(%X{" + LogTrace.KEY + "}){'(.+)', ' " + LogTrace.KEY + "=$1'}"
+            + "%replace(%X{" + TraceLogContext.KEY + "}){'(.+)', ' " + TraceLogContext.KEY + "=$1'}"
             + " %replace(%replace(%ex{12}){'\\s*[\\r\\n]+\\s*', ' | '})" + WITHOUT_BYTES + "%nopex%n";
 
     private static final Map<String, Level> LEVELS = Map.of(

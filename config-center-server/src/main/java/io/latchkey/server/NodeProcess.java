@@ -2,8 +2,8 @@ package io.latchkey.server;
 
 import io.latchkey.server.common.AcceptedConnections;
 import io.latchkey.server.settings.Settings;
-import io.latchkey.zab.runtime.Divergence;
 import io.latchkey.zab.runtime.EngineStatus.PastDivergences;
+import io.latchkey.zab.runtime.StateDivergenceException;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.dns.AddressResolverOptions;
@@ -51,7 +51,7 @@ public final class NodeProcess {
     public boolean run(CompletableFuture<?> end) throws InterruptedException {
         Vertx vertx = vertx(config);
         context.onShutdown().accept(() -> stop(vertx));
-        Restarts restarts = new Restarts(config.peers() == null);
+        RestartPolicy restarts = new RestartPolicy(config.peers() == null);
         NodeRun run = NodeRun.FIRST;
         try {
             while (true) {
@@ -90,7 +90,8 @@ public final class NodeProcess {
     private @Nullable Throwable live(Vertx vertx, NodeRun run, CompletableFuture<?> end)
             throws InterruptedException, ExecutionException {
         CompletableFuture<Void> fatal = new CompletableFuture<>();
-        String node = vertx.deployVerticle(new NodeVerticle(config, Machine.local(), run, fatal::completeExceptionally))
+        String node = vertx.deployVerticle(
+                        new NodeVerticle(config, NodeEnvironment.local(), run, fatal::completeExceptionally))
                 .toCompletionStage()
                 .toCompletableFuture()
                 .get();
@@ -105,7 +106,7 @@ public final class NodeProcess {
     }
 
     private String advice(Throwable problem) {
-        return problem instanceof Divergence && config.peers() == null
+        return problem instanceof StateDivergenceException && config.peers() == null
                 ? ". No other server has a copy of the data; check the host's memory and disk. The restart rebuilds"
                         + " the tree from disk; if the failure repeats, restore a backup"
                 : "";
@@ -190,9 +191,10 @@ public final class NodeProcess {
 
         /** The next run; null if the node must not start again. */
         @Nullable
-        NodeRun next(Restarts.Next how, Throwable problem) {
-            PastDivergences more = problem instanceof Divergence divergence ? past.after(divergence) : past;
-            return how == Restarts.Next.END ? null : new NodeRun(more, how == Restarts.Next.FROM_PEERS);
+        NodeRun next(RestartPolicy.Next how, Throwable problem) {
+            PastDivergences more =
+                    problem instanceof StateDivergenceException divergence ? past.after(divergence) : past;
+            return how == RestartPolicy.Next.END ? null : new NodeRun(more, how == RestartPolicy.Next.FROM_PEERS);
         }
     }
 }

@@ -1,45 +1,45 @@
 package io.latchkey.server;
 
 import io.latchkey.server.NodeProcess.NodeRun;
-import io.latchkey.server.audit.AuditCourier;
 import io.latchkey.server.audit.AuditFile;
+import io.latchkey.server.audit.AuditForwarder;
 import io.latchkey.server.audit.AuditSyslog;
 import io.latchkey.server.common.AcceptedConnections;
-import io.latchkey.server.common.Attention;
-import io.latchkey.server.common.FileDescriptors;
+import io.latchkey.server.common.ActiveAlerts;
+import io.latchkey.server.common.FileDescriptorBudget;
 import io.latchkey.server.common.WallClock;
 import io.latchkey.server.common.WorkerPool;
-import io.latchkey.server.config.OldHistory;
+import io.latchkey.server.config.HistoryPruner;
 import io.latchkey.server.config.WriteSimulator;
-import io.latchkey.server.delivery.DeliveryExchange;
+import io.latchkey.server.delivery.DeliveryGossip;
 import io.latchkey.server.delivery.DeliveryTable;
 import io.latchkey.server.http.HealthPort;
 import io.latchkey.server.http.HttpApi;
+import io.latchkey.server.http.support.CompatAdapter;
 import io.latchkey.server.http.support.HttpConfig;
 import io.latchkey.server.http.support.HttpDependencies;
 import io.latchkey.server.http.support.HttpUsage;
-import io.latchkey.server.http.support.OtherClients;
-import io.latchkey.server.lock.LockWatch;
-import io.latchkey.server.membership.DataRoom;
+import io.latchkey.server.lock.LockMonitor;
+import io.latchkey.server.membership.ClusterCapacity;
 import io.latchkey.server.membership.FeatureLevels;
-import io.latchkey.server.membership.MemberValuesFile;
+import io.latchkey.server.membership.MemberReportedValuesFile;
+import io.latchkey.server.monitoring.ClusterEventGossip;
 import io.latchkey.server.monitoring.ClusterEvents;
-import io.latchkey.server.monitoring.ClusterPast;
+import io.latchkey.server.monitoring.ClusterHistory;
 import io.latchkey.server.monitoring.ClusterStatus;
 import io.latchkey.server.monitoring.ClusterView;
-import io.latchkey.server.monitoring.Editors;
-import io.latchkey.server.monitoring.EventExchange;
-import io.latchkey.server.monitoring.PresenceExchange;
-import io.latchkey.server.monitoring.PresenceExchange.Kind;
-import io.latchkey.server.monitoring.Presences;
+import io.latchkey.server.monitoring.EditPresenceTracker;
+import io.latchkey.server.monitoring.PresenceGossip;
+import io.latchkey.server.monitoring.PresenceGossip.Kind;
+import io.latchkey.server.monitoring.RemotePresenceTable;
 import io.latchkey.server.peer.PeerAddress;
 import io.latchkey.server.peer.PeerConfig;
-import io.latchkey.server.peer.PeerNews;
+import io.latchkey.server.peer.PeerGossip;
 import io.latchkey.server.peer.VertxPeerTransport;
-import io.latchkey.server.replica.LoopView;
-import io.latchkey.server.security.account.OverdueSignIns;
+import io.latchkey.server.replica.LocalTreeView;
+import io.latchkey.server.security.account.CredentialReaper;
 import io.latchkey.server.security.authn.PasswordChecker;
-import io.latchkey.server.security.tls.PortTls;
+import io.latchkey.server.security.tls.ServerTls;
 import io.latchkey.server.settings.Settings;
 import io.latchkey.server.zk.TlsPort;
 import io.latchkey.server.zk.ZkServer;
@@ -47,7 +47,7 @@ import io.latchkey.zab.runtime.EngineConfig;
 import io.latchkey.zab.runtime.PeerTransport;
 import io.latchkey.zab.runtime.ZabServer;
 import io.latchkey.zab.runtime.engine.ReplicatedServer;
-import io.latchkey.zab.storage.DiskLoop;
+import io.latchkey.zab.storage.AsyncDiskIo;
 import io.latchkey.zab.storage.Storage;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
@@ -79,48 +79,48 @@ public final class NodeVerticle extends VerticleBase {
     private static final int PORT_RETRY_MS = 500;
 
     private final ServerConfig config;
-    private final Machine machine;
+    private final NodeEnvironment machine;
     private final NodeRun run;
-    private final NodeParts parts;
-    private final DataRoom room;
+    private final NodeComponentFactory parts;
+    private final ClusterCapacity room;
     private final FeatureLevels features;
     private final Consumer<Throwable> onFatal;
     /** Closes those of storage, peers and engine that are open. */
     private AutoCloseable close = () -> {};
 
     /** Of ports that are open before HTTP, by the first word of their settings. */
-    private final Map<String, PortTls> certificates = new TreeMap<>();
+    private final Map<String, ServerTls> certificates = new TreeMap<>();
 
-    private @Nullable DiskRings diskLoops;
+    private @Nullable IoUringDiskIo diskLoops;
     private volatile @Nullable ZabServer engine;
-    private final Attention attention = new Attention();
+    private final ActiveAlerts attention = new ActiveAlerts();
     private @Nullable PasswordChecker passwordChecker;
     private final DeliveryTable deliveries = new DeliveryTable(WallClock::nowMs);
-    private final Presences sessions = new Presences();
-    private final Editors editors = new Editors(System::nanoTime);
+    private final RemotePresenceTable sessions = new RemotePresenceTable();
+    private final EditPresenceTracker editors = new EditPresenceTracker(System::nanoTime);
     private final ClusterEvents events = new ClusterEvents();
     private @Nullable ClusterStatus statuses;
-    private final PresentClients present = new PresentClients();
+    private final LocalSessionPresence present = new LocalSessionPresence();
     private @Nullable ZkServer clients;
-    private @Nullable LockWatch locks;
+    private @Nullable LockMonitor locks;
     private @Nullable HttpApi http;
 
     /** @param onFatal called at most once, from a thread of the engine, when the node had to stop serving for good */
     public NodeVerticle(ServerConfig config, Consumer<Throwable> onFatal) {
-        this(config, Machine.local(), onFatal);
+        this(config, NodeEnvironment.local(), onFatal);
     }
 
     /** The same, on a machine that the caller gives. */
-    public NodeVerticle(ServerConfig config, Machine machine, Consumer<Throwable> onFatal) {
+    public NodeVerticle(ServerConfig config, NodeEnvironment machine, Consumer<Throwable> onFatal) {
         this(config, machine, NodeRun.FIRST, onFatal);
     }
 
-    NodeVerticle(ServerConfig config, Machine machine, NodeRun run, Consumer<Throwable> onFatal) {
+    NodeVerticle(ServerConfig config, NodeEnvironment machine, NodeRun run, Consumer<Throwable> onFatal) {
         this.config = config;
         this.machine = machine;
         this.run = run;
-        this.parts = new NodeParts(config);
-        this.room = new DataRoom(parts.memory);
+        this.parts = new NodeComponentFactory(config);
+        this.room = new ClusterCapacity(parts.memory);
         this.features = new FeatureLevels(config.id());
         this.onFatal = onFatal;
     }
@@ -179,8 +179,8 @@ public final class NodeVerticle extends VerticleBase {
                 save.run();
                 return save;
             });
-            MemberValuesFile.attach(config.dataDir().resolve("member-limits"), room.reported(), writer);
-            MemberValuesFile.attach(config.dataDir().resolve("member-features"), features.reported(), writer);
+            MemberReportedValuesFile.attach(config.dataDir().resolve("member-limits"), room.reported(), writer);
+            MemberReportedValuesFile.attach(config.dataDir().resolve("member-features"), features.reported(), writer);
         }
         return storage;
     }
@@ -213,15 +213,15 @@ public final class NodeVerticle extends VerticleBase {
     }
 
     /** What servers tell each other beside their status. */
-    private PeerNews news() {
-        PeerNews clients = new PresenceExchange(
-                new DeliveryExchange(deliveries), Kind.SESSIONS, sessions, present::now, System::nanoTime);
-        PeerNews people =
-                new PresenceExchange(clients, Kind.EDITORS, editors.elsewhere(), editors::here, System::nanoTime);
-        return new EventExchange(people, events);
+    private PeerGossip news() {
+        PeerGossip clients = new PresenceGossip(
+                new DeliveryGossip(deliveries), Kind.SESSIONS, sessions, present::now, System::nanoTime);
+        PeerGossip people =
+                new PresenceGossip(clients, Kind.EDITORS, editors.elsewhere(), editors::here, System::nanoTime);
+        return new ClusterEventGossip(people, events);
     }
 
-    private void remember(String port, @Nullable PortTls tls) {
+    private void remember(String port, @Nullable ServerTls tls) {
         if (tls != null) {
             certificates.put(port, tls);
         }
@@ -231,11 +231,11 @@ public final class NodeVerticle extends VerticleBase {
     private Future<ZabServer> startEngine(Storage storage, PeerTransport peers) {
         return machine.diskLoops(vertx).compose(rings -> {
             diskLoops = rings;
-            return startEngine(storage, peers, rings == null ? DiskLoop.NONE : rings);
+            return startEngine(storage, peers, rings == null ? AsyncDiskIo.NONE : rings);
         });
     }
 
-    private Future<ZabServer> startEngine(Storage storage, PeerTransport peers, DiskLoop disk) {
+    private Future<ZabServer> startEngine(Storage storage, PeerTransport peers, AsyncDiskIo disk) {
         EngineConfig engineConfig = parts.engine();
         ReplicatedServer made = ReplicatedServer.create(
                 engineConfig,
@@ -314,7 +314,7 @@ public final class NodeVerticle extends VerticleBase {
     }
 
     private Future<ZabServer> startLockWatch(ZabServer engine) {
-        return LockWatch.start(vertx, engine).map(watch -> {
+        return LockMonitor.start(vertx, engine).map(watch -> {
             locks = watch;
             return engine;
         });
@@ -322,12 +322,12 @@ public final class NodeVerticle extends VerticleBase {
 
     private Future<Void> startHttp(ZabServer engine) {
         ZkServer server = clients;
-        LockWatch watch = locks;
+        LockMonitor watch = locks;
         if (!config.settings().get(Settings.HTTP_ENABLED) || server == null || watch == null) {
             return Future.succeededFuture();
         }
         ClusterView cluster = new ClusterView(parts.membership(), statuses(engine), sessions, editors);
-        ClusterPast past = new ClusterPast(events);
+        ClusterHistory past = new ClusterHistory(events);
         past.follow(vertx, context, engine, cluster, () -> watch.figures().waiting());
         HttpDependencies dependencies = new HttpDependencies(
                 engine,
@@ -365,31 +365,31 @@ public final class NodeVerticle extends VerticleBase {
     private void startChores(ZabServer engine) {
         Path file = config.settings().find(Settings.HTTP_AUDIT_FILE);
         if (file != null) {
-            AuditCourier.send(vertx, LoopView.attach(context, engine), new AuditFile(vertx, file, attention));
+            AuditForwarder.send(vertx, LocalTreeView.attach(context, engine), new AuditFile(vertx, file, attention));
         }
         AuditSyslog.Collector collector = config.protection().collector();
         if (collector != null) {
             AuditSyslog syslog = new AuditSyslog(vertx, collector, config.dataDir(), attention);
-            AuditCourier.send(vertx, LoopView.attach(context, engine), syslog);
+            AuditForwarder.send(vertx, LocalTreeView.attach(context, engine), syslog);
         }
         HttpConfig.Lasting lasting = config.http().lasting();
-        OverdueSignIns.Limits limits = new OverdueSignIns.Limits(
+        CredentialReaper.Limits limits = new CredentialReaper.Limits(
                 lasting.signInIdleMs(), lasting.tokenLives().unseenDays());
-        OverdueSignIns.end(vertx, context, engine, limits, attention);
-        OldHistory.remove(vertx, context, engine);
+        CredentialReaper.end(vertx, context, engine, limits, attention);
+        HistoryPruner.remove(vertx, context, engine);
         SelfCheck.watch(vertx, config.dataDir(), attention);
         vertx.setPeriodic(DELIVERY_TIDY_MS, timer -> deliveries.tidy());
     }
 
     private Future<Void> withoutHttp(Throwable problem) {
-        if (config.httpOptional() && PortCheck.isBind(problem) && !(problem instanceof OtherClients.PortClosed)) {
+        if (config.httpOptional() && PortCheck.isBind(problem) && !(problem instanceof CompatAdapter.PortClosed)) {
             log.warn(
                     "port {} is already in use and admin.serverPort is not set; the HTTP API and admin UI are disabled",
                     config.http().port());
             return Future.succeededFuture();
         }
         String address = config.http().address();
-        return problem instanceof OtherClients.PortClosed
+        return problem instanceof CompatAdapter.PortClosed
                 ? cannotListen(
                         "Nacos clients",
                         PeerAddress.text(address, config.http().clientsOf().nacosPort()),
@@ -406,7 +406,7 @@ public final class NodeVerticle extends VerticleBase {
     public Future<?> stop() {
         AutoCloseable closing = close;
         close = () -> {};
-        DiskRings loops = diskLoops;
+        IoUringDiskIo loops = diskLoops;
         diskLoops = null;
         return vertx.executeBlocking(() -> {
                     closing.close();
@@ -448,19 +448,19 @@ public final class NodeVerticle extends VerticleBase {
         private static final String REPLACED = "a backup was restored";
 
         private final Path dataDir;
-        private final Attention attention;
-        private final @Nullable FileDescriptors descriptors;
+        private final ActiveAlerts attention;
+        private final @Nullable FileDescriptorBudget descriptors;
         /** Whether the directory was ever seen: a machine without a disk has none. */
         private volatile boolean seen;
 
-        SelfCheck(Path dataDir, Attention attention, @Nullable FileDescriptors descriptors) {
+        SelfCheck(Path dataDir, ActiveAlerts attention, @Nullable FileDescriptorBudget descriptors) {
             this.dataDir = dataDir;
             this.attention = attention;
             this.descriptors = descriptors;
         }
 
         /** Tells {@code attention} what it finds, as long as the calling context lives. */
-        static void watch(Vertx vertx, Path dataDir, Attention attention) {
+        static void watch(Vertx vertx, Path dataDir, ActiveAlerts attention) {
             AcceptedConnections connections = AcceptedConnections.of(vertx);
             SelfCheck check = new SelfCheck(dataDir, attention, connections == null ? null : connections.descriptors());
             check.lookOn(vertx);
@@ -484,10 +484,10 @@ public final class NodeVerticle extends VerticleBase {
             seen = seen || Files.exists(dataDir);
             List<Path> damaged = seen ? damaged(dataDir) : List.of();
             if (damaged.isEmpty()) {
-                attention.over(Attention.DAMAGED);
+                attention.over(ActiveAlerts.DAMAGED);
             } else {
                 attention.lasts(
-                        Attention.DAMAGED,
+                        ActiveAlerts.DAMAGED,
                         "corrupt data was quarantined in " + damaged + "; check the disk, then delete that directory");
             }
             return null;

@@ -1,32 +1,32 @@
 package io.latchkey.server;
 
-import io.latchkey.certificates.StoreFile;
+import io.latchkey.certificates.KeyStoreSource;
 import io.latchkey.server.audit.AuditSyslog;
 import io.latchkey.server.common.MemoryBudget;
 import io.latchkey.server.http.support.AdminKey;
 import io.latchkey.server.http.support.ApolloKey;
+import io.latchkey.server.http.support.CompatConfig;
+import io.latchkey.server.http.support.CompatConfig.OtherCenter;
 import io.latchkey.server.http.support.HttpConfig;
 import io.latchkey.server.http.support.HttpLimits;
-import io.latchkey.server.http.support.OtherCenters;
-import io.latchkey.server.http.support.OtherCenters.OtherCenter;
-import io.latchkey.server.http.support.OtherClusters;
+import io.latchkey.server.http.support.RemoteClusters;
 import io.latchkey.server.http.support.TrustedProxies;
-import io.latchkey.server.membership.ServerEntry;
+import io.latchkey.server.membership.MemberSpec;
 import io.latchkey.server.peer.EnsembleConfig;
 import io.latchkey.server.peer.PeerAddress;
 import io.latchkey.server.peer.PeerConfig;
 import io.latchkey.server.peer.PeerCredentials;
-import io.latchkey.server.security.account.TokenLives;
+import io.latchkey.server.security.account.TokenLifetimePolicy;
 import io.latchkey.server.security.authn.SaslUsers;
 import io.latchkey.server.security.oidc.OidcConfig;
-import io.latchkey.server.security.tls.PortTls;
+import io.latchkey.server.security.tls.ServerTls;
 import io.latchkey.server.settings.ConfigException;
 import io.latchkey.server.settings.ResolvedSettings;
 import io.latchkey.server.settings.Setting;
 import io.latchkey.server.settings.Settings;
 import io.latchkey.server.zk.ZkConfig;
+import io.latchkey.server.zk.ZkFeatureFlags;
 import io.latchkey.server.zk.ZkLimits;
-import io.latchkey.server.zk.ZkRules;
 import io.latchkey.server.zkadmin.FourLetterWords;
 import java.net.URI;
 import java.nio.file.Files;
@@ -53,7 +53,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record ServerConfig(
         ResolvedSettings settings,
-        SortedMap<Integer, ServerEntry> servers,
+        SortedMap<Integer, MemberSpec> servers,
         ZkConfig clients,
         HttpConfig http,
         boolean httpOptional,
@@ -69,18 +69,19 @@ public record ServerConfig(
      * @param sasl who signs in by SASL at the client port beside users
      */
     public record Protection(
-            PortTls.@Nullable Config http,
+            ServerTls.@Nullable Config http,
             @Nullable ClientPort clients,
             AuditSyslog.@Nullable Collector collector,
             @Nullable OidcConfig provider,
             SaslUsers sasl) {}
 
     /** A port of the client protocol under TLS. */
-    public record ClientPort(String address, int port, PortTls.Config tls) {}
+    public record ClientPort(String address, int port, ServerTls.Config tls) {}
 
     /** @throws ConfigException if values that are right by themselves contradict each other */
     public static ServerConfig of(ResolvedSettings settings) throws ConfigException {
-        return new ServerConfigReader(new SettingsCheck(settings, new ArrayList<>()), MemoryBudget.ofProcess()).read();
+        return new ServerConfigReader(new SettingsValidator(settings, new ArrayList<>()), MemoryBudget.ofProcess())
+                .read();
     }
 
     public int id() {
@@ -101,7 +102,7 @@ public record ServerConfig(
     }
 
     /** Makes a {@link ServerConfig} from settings, and checks the rules that concern several settings. */
-    private record ServerConfigReader(SettingsCheck settings, MemoryBudget memory) {
+    private record ServerConfigReader(SettingsValidator settings, MemoryBudget memory) {
         /** More loops than this would only wait for the engine. */
         private static final int EVENT_LOOPS_USUAL_MAX = 8;
 
@@ -118,8 +119,8 @@ public record ServerConfig(
             checkSessionTimeouts();
             checkHttpAddress();
             AdminKey adminKey = adminKey();
-            OtherCenters centers = otherCenters();
-            OtherClusters clusters = otherClusters();
+            CompatConfig centers = otherCenters();
+            RemoteClusters clusters = otherClusters();
             PeerConfig peers = new PeerConfigReader(settings).read(id);
             ServerConfig.Protection protection = new TlsConfigReader(settings).read();
             checkPorts(centers, peers, protection.clients());
@@ -138,14 +139,14 @@ public record ServerConfig(
         }
 
         /** For a server that is alone: only itself, at an address that nobody dials. */
-        private SortedMap<Integer, ServerEntry> servers(int id) {
-            SortedMap<Integer, ServerEntry> servers = settings.find(Settings.PEERS_SERVERS);
+        private SortedMap<Integer, MemberSpec> servers(int id) {
+            SortedMap<Integer, MemberSpec> servers = settings.find(Settings.PEERS_SERVERS);
             if (servers != null) {
                 return servers;
             }
             Integer clientPort = settings.find(Settings.CLIENT_PORT);
             boolean known = clientPort != null && clientPort != 0;
-            ServerEntry alone = ServerEntry.parse("localhost:1" + (known ? " clients=" + clientPort : ""));
+            MemberSpec alone = MemberSpec.parse("localhost:1" + (known ? " clients=" + clientPort : ""));
             return new TreeMap<>(Map.of(id, alone));
         }
 
@@ -169,7 +170,7 @@ public record ServerConfig(
         }
 
         private ZkConfig clients(int id) {
-            ZkRules rules = new ZkRules(
+            ZkFeatureFlags rules = new ZkFeatureFlags(
                     settings.get(Settings.CLIENT_TIMES_TO_LIVE),
                     settings.get(Settings.CLIENT_SKIP_ACL),
                     settings.get(Settings.CLIENT_RECONFIG),
@@ -206,11 +207,11 @@ public record ServerConfig(
                     settings.get(Settings.HTTP_ENABLED) ? scheme + settings.get(Settings.HTTP_PORT) : "none");
         }
 
-        private HttpConfig http(@Nullable AdminKey adminKey, OtherCenters centers, OtherClusters clusters) {
+        private HttpConfig http(@Nullable AdminKey adminKey, CompatConfig centers, RemoteClusters clusters) {
             HttpConfig.Lasting lasting = new HttpConfig.Lasting(
                     settings.get(Settings.HTTP_STRICT_SECONDS),
                     settings.get(Settings.HTTP_SIGN_IN_IDLE_MS),
-                    new TokenLives(
+                    new TokenLifetimePolicy(
                             settings.get(Settings.HTTP_TOKEN_DAYS),
                             settings.get(Settings.HTTP_TOKEN_DAYS_MAX),
                             settings.get(Settings.HTTP_OIDC_TOKEN_DAYS)));
@@ -250,11 +251,11 @@ public record ServerConfig(
         }
 
         /** People's passwords pass this way. */
-        private OtherClusters otherClusters() {
+        private RemoteClusters otherClusters() {
             SortedMap<String, URI> addresses = settings.find(Settings.HTTP_OTHER_CLUSTERS);
             Path authority = settings.find(Settings.HTTP_OTHER_CLUSTERS_AUTHORITY);
             if (addresses == null) {
-                return OtherClusters.NONE;
+                return RemoteClusters.NONE;
             }
             addresses.forEach((name, address) -> {
                 boolean clear = "http".equals(address.getScheme()) && !PeerAddress.loopback(address.getHost());
@@ -265,7 +266,7 @@ public record ServerConfig(
                                     + " in plaintext; use https://, or set http.insecure: true");
                 }
             });
-            return new OtherClusters(addresses, authority == null ? null : new StoreFile(authority));
+            return new RemoteClusters(addresses, authority == null ? null : new KeyStoreSource(authority));
         }
 
         private @Nullable AdminKey adminKey() {
@@ -273,7 +274,7 @@ public record ServerConfig(
             if (read == null) {
                 return null;
             }
-            String key = SettingsCheck.withoutMark(read);
+            String key = SettingsValidator.withoutMark(read);
             if (!AdminKey.fits(key)) {
                 settings.problem(
                         settings.find(Settings.HTTP_ADMIN_KEY) == null
@@ -289,12 +290,12 @@ public record ServerConfig(
             return new AdminKey(key);
         }
 
-        private OtherCenters otherCenters() {
+        private CompatConfig otherCenters() {
             Set<OtherCenter> served = settings.get(Settings.HTTP_CLIENTS_OF);
             String key = settings.secret(Settings.HTTP_APOLLO_KEY, Settings.HTTP_APOLLO_KEY_FILE);
-            return new OtherCenters(
+            return new CompatConfig(
                     served,
-                    key == null ? null : new ApolloKey(SettingsCheck.withoutMark(key)),
+                    key == null ? null : new ApolloKey(SettingsValidator.withoutMark(key)),
                     served.contains(OtherCenter.NACOS) ? nacosPort(settings.get(Settings.HTTP_PORT)) : 0);
         }
 
@@ -319,7 +320,7 @@ public record ServerConfig(
          * @param tls the port for clients that speak TLS; null for none
          */
         private void checkPorts(
-                OtherCenters centers, @Nullable PeerConfig peers, ServerConfig.@Nullable ClientPort tls) {
+                CompatConfig centers, @Nullable PeerConfig peers, ServerConfig.@Nullable ClientPort tls) {
             if (settings.find(Settings.CLIENT_PORT) == null && settings.find(Settings.CLIENT_TLS_PORT) == null) {
                 settings.problem(
                         Settings.CLIENT_PORT, "the plaintext client port is disabled, so client.tlsPort must be set");
@@ -380,11 +381,11 @@ public record ServerConfig(
     }
 
     /** Reads the part of a {@link ServerConfig} that is about peers. */
-    private record PeerConfigReader(SettingsCheck settings) {
+    private record PeerConfigReader(SettingsValidator settings) {
         /** Null for a server that has no peers, and when there are problems. */
         @Nullable
         PeerConfig read(int id) {
-            Map<Integer, ServerEntry> entries = settings.find(Settings.PEERS_SERVERS);
+            Map<Integer, MemberSpec> entries = settings.find(Settings.PEERS_SERVERS);
             if (entries == null) {
                 return null;
             }
@@ -467,8 +468,8 @@ public record ServerConfig(
         }
 
         private PeerCredentials.@Nullable Tls tls() {
-            StoreFile certificate = settings.certificate(Settings.PEERS_TLS_CERTIFICATE);
-            StoreFile authority = settings.authority(Settings.PEERS_TLS_AUTHORITY);
+            KeyStoreSource certificate = settings.certificate(Settings.PEERS_TLS_CERTIFICATE);
+            KeyStoreSource authority = settings.authority(Settings.PEERS_TLS_AUTHORITY);
             Setting<Path> key = Settings.PEERS_TLS_CERTIFICATE.key();
             checkReadable(Settings.PEERS_TLS_CERTIFICATE.file());
             checkReadable(key);

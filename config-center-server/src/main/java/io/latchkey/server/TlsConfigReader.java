@@ -1,14 +1,14 @@
 package io.latchkey.server;
 
-import io.latchkey.certificates.StoreFile;
+import io.latchkey.certificates.KeyStoreSource;
 import io.latchkey.server.audit.AuditSyslog;
 import io.latchkey.server.peer.PeerAddress;
 import io.latchkey.server.security.authn.SaslUsers;
-import io.latchkey.server.security.oidc.GroupRoles;
+import io.latchkey.server.security.oidc.GroupRoleMapping;
 import io.latchkey.server.security.oidc.OidcConfig;
-import io.latchkey.server.security.tls.PortTls;
-import io.latchkey.server.security.tls.PortTls.RevocationCheck;
-import io.latchkey.server.security.tls.UserName;
+import io.latchkey.server.security.tls.CertificateNameMapping;
+import io.latchkey.server.security.tls.ServerTls;
+import io.latchkey.server.security.tls.ServerTls.RevocationCheck;
 import io.latchkey.server.settings.JaasFile;
 import io.latchkey.server.settings.Setting;
 import io.latchkey.server.settings.Settings;
@@ -23,11 +23,11 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Which ports speak TLS, and with what. */
-record TlsConfigReader(SettingsCheck settings) {
+record TlsConfigReader(SettingsValidator settings) {
     private static final Pattern TENANT = Pattern.compile("(?i)[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
 
     ServerConfig.Protection read() {
-        StoreFile http = settings.certificate(Settings.HTTP_TLS_CERTIFICATE);
+        KeyStoreSource http = settings.certificate(Settings.HTTP_TLS_CERTIFICATE);
         return new ServerConfig.Protection(
                 http == null ? null : httpPort(http), clientPort(http), collector(), provider(), saslUsers());
     }
@@ -55,16 +55,16 @@ record TlsConfigReader(SettingsCheck settings) {
     }
 
     /** Clients need not show a certificate, since browsers usually have none. */
-    private PortTls.Config httpPort(StoreFile certificate) {
-        StoreFile authority = settings.authority(Settings.HTTP_TLS_AUTHORITY);
+    private ServerTls.Config httpPort(KeyStoreSource certificate) {
+        KeyStoreSource authority = settings.authority(Settings.HTTP_TLS_AUTHORITY);
         ClientAuth auth = authority == null ? ClientAuth.NONE : ClientAuth.REQUEST;
         Path revoked = revoked(Settings.HTTP_TLS_REVOKED, authority, "http.tlsAuthority");
         RevocationCheck check = revoked == null ? null : new RevocationCheck(revoked, false);
-        return new PortTls.Config(certificate, authority, check, auth, userName());
+        return new ServerTls.Config(certificate, authority, check, auth, userName());
     }
 
     /** Lists of revoked certificates, of which only the authorities' own count. */
-    private @Nullable Path revoked(Setting<Path> lists, @Nullable StoreFile authority, String missing) {
+    private @Nullable Path revoked(Setting<Path> lists, @Nullable KeyStoreSource authority, String missing) {
         Path found = settings.find(lists);
         if (found != null && authority == null) {
             settings.problem(lists, "verifying certificates also requires " + missing);
@@ -72,7 +72,7 @@ record TlsConfigReader(SettingsCheck settings) {
         return found;
     }
 
-    private @Nullable RevocationCheck clientsRevoked(@Nullable StoreFile authority) {
+    private @Nullable RevocationCheck clientsRevoked(@Nullable KeyStoreSource authority) {
         Path lists = revoked(Settings.CLIENT_TLS_REVOKED, authority, "client.tlsAuthority");
         boolean strict = settings.get(Settings.CLIENT_TLS_REVOKED_STRICT);
         if (strict && lists == null) {
@@ -81,8 +81,8 @@ record TlsConfigReader(SettingsCheck settings) {
         return lists == null ? null : new RevocationCheck(lists, strict);
     }
 
-    private UserName userName() {
-        return UserName.parse(settings.get(Settings.CLIENT_TLS_USER));
+    private CertificateNameMapping userName() {
+        return CertificateNameMapping.parse(settings.get(Settings.CLIENT_TLS_USER));
     }
 
     private @Nullable OidcConfig provider() {
@@ -93,7 +93,7 @@ record TlsConfigReader(SettingsCheck settings) {
         String client = settings.find(Settings.HTTP_OIDC_CLIENT_ID);
         String url = settings.find(Settings.HTTP_URL);
         String secret = settings.password(Settings.HTTP_OIDC_CLIENT_SECRET, Settings.HTTP_OIDC_CLIENT_SECRET_FILE);
-        GroupRoles roles = roles();
+        GroupRoleMapping roles = roles();
         if (client == null || secret == null || url == null || roles.roles().isEmpty()) {
             settings.problem(
                     Settings.HTTP_OIDC_ISSUER,
@@ -115,12 +115,12 @@ record TlsConfigReader(SettingsCheck settings) {
                 settings.authority(Settings.HTTP_OIDC_AUTHORITY));
     }
 
-    private GroupRoles roles() {
+    private GroupRoleMapping roles() {
         try {
-            return GroupRoles.parse(settings.get(Settings.HTTP_OIDC_ROLES));
+            return GroupRoleMapping.parse(settings.get(Settings.HTTP_OIDC_ROLES));
         } catch (IllegalArgumentException e) {
             settings.problem(Settings.HTTP_OIDC_ROLES, String.valueOf(e.getMessage()));
-            return new GroupRoles(Map.of());
+            return new GroupRoleMapping(Map.of());
         }
     }
 
@@ -146,14 +146,14 @@ record TlsConfigReader(SettingsCheck settings) {
         return given == null ? null : given.strip().replaceAll("[\\s,]+", " ");
     }
 
-    private ServerConfig.@Nullable ClientPort clientPort(@Nullable StoreFile http) {
+    private ServerConfig.@Nullable ClientPort clientPort(@Nullable KeyStoreSource http) {
         Integer port = settings.find(Settings.CLIENT_TLS_PORT);
         if (port == null) {
             return null;
         }
-        StoreFile own = settings.certificate(Settings.CLIENT_TLS_CERTIFICATE);
-        StoreFile certificate = own == null ? http : own;
-        StoreFile authority = settings.authority(Settings.CLIENT_TLS_AUTHORITY);
+        KeyStoreSource own = settings.certificate(Settings.CLIENT_TLS_CERTIFICATE);
+        KeyStoreSource certificate = own == null ? http : own;
+        KeyStoreSource authority = settings.authority(Settings.CLIENT_TLS_AUTHORITY);
         ClientAuth auth = switch (settings.get(Settings.CLIENT_TLS_CLIENT_AUTH)) {
             case "need" -> ClientAuth.REQUIRED;
             case "want" -> ClientAuth.REQUEST;
@@ -176,6 +176,6 @@ record TlsConfigReader(SettingsCheck settings) {
         return new ServerConfig.ClientPort(
                 address == null ? settings.get(Settings.CLIENT_ADDRESS) : address,
                 port,
-                new PortTls.Config(certificate, authority, clientsRevoked(authority), auth, userName()));
+                new ServerTls.Config(certificate, authority, clientsRevoked(authority), auth, userName()));
     }
 }

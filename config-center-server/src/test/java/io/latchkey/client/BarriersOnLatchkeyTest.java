@@ -1,20 +1,20 @@
 package io.latchkey.client;
 
-import io.latchkey.client.testing.Bench;
+import io.latchkey.client.testing.ClientTestBed;
 import io.latchkey.server.zk.BenchNode;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Nested;
 
 /** Barriers, as on Apache ZooKeeper: on this server. */
 class BarriersOnLatchkeyTest {
-    private static Bench extended() {
-        return new Bench(new BenchNode(), false);
+    private static ClientTestBed extended() {
+        return new ClientTestBed(new BenchNode(), false);
     }
 
     @Nested
     class Barriers extends BarrierTest {
         @Override
-        Bench bench(Path home) {
+        ClientTestBed bench(Path home) {
             return extended();
         }
     }
@@ -22,7 +22,7 @@ class BarriersOnLatchkeyTest {
     @Nested
     class DoubleBarriers extends DoubleBarrierTest {
         @Override
-        Bench bench(Path home) {
+        ClientTestBed bench(Path home) {
             return extended();
         }
     }
@@ -30,7 +30,7 @@ class BarriersOnLatchkeyTest {
     @Nested
     class LossesAtDoubleBarriers extends DoubleBarrierLossTest {
         @Override
-        Bench bench(Path home) {
+        ClientTestBed bench(Path home) {
             return extended();
         }
     }

@@ -1,6 +1,6 @@
 package io.latchkey.client;
 
-import io.latchkey.client.testing.Bench;
+import io.latchkey.client.testing.ClientTestBed;
 import io.latchkey.client.testing.FaultProxy;
 import io.latchkey.server.zk.BenchNode;
 import java.nio.file.Path;
@@ -8,14 +8,14 @@ import org.junit.jupiter.api.Nested;
 
 /** What the other kinds of coordination must withstand on Apache ZooKeeper, they must withstand on this server. */
 class CoordinationOnLatchkeyTest {
-    private static Bench extended() {
-        return new Bench(new BenchNode(), false);
+    private static ClientTestBed extended() {
+        return new ClientTestBed(new BenchNode(), false);
     }
 
     @Nested
     class Counters extends CounterTest {
         @Override
-        Bench bench(Path home) {
+        ClientTestBed bench(Path home) {
             return extended();
         }
     }
@@ -23,7 +23,7 @@ class CoordinationOnLatchkeyTest {
     @Nested
     class Election extends ElectionTest {
         @Override
-        Bench bench(Path home) {
+        ClientTestBed bench(Path home) {
             return extended();
         }
 
@@ -36,7 +36,7 @@ class CoordinationOnLatchkeyTest {
     @Nested
     class LockViews extends LockViewTest {
         @Override
-        Bench bench(Path home) {
+        ClientTestBed bench(Path home) {
             return extended();
         }
     }
@@ -44,7 +44,7 @@ class CoordinationOnLatchkeyTest {
     @Nested
     class Groups extends GroupTest {
         @Override
-        Bench bench(Path home) {
+        ClientTestBed bench(Path home) {
             return extended();
         }
     }

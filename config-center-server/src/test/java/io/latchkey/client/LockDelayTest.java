@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.latchkey.client.internal.session.ServerSession;
-import io.latchkey.client.testing.Bench;
+import io.latchkey.client.testing.ClientTestBed;
 import io.latchkey.client.testing.FaultProxy;
 import io.latchkey.client.testing.ShiftedClock;
 import io.latchkey.server.zk.BenchNode;
@@ -33,12 +33,12 @@ class LockDelayTest {
     /** Longer than any test takes to look what holds meanwhile. */
     private static final AcquireOptions MINUTE = FOREVER.withLockDelay(Duration.ofSeconds(60));
 
-    private Bench bench;
+    private ClientTestBed bench;
     private CuratorFramework curator;
 
     @BeforeEach
     void start() {
-        bench = new Bench(new BenchNode(), false);
+        bench = new ClientTestBed(new BenchNode(), false);
         curator = bench.curator();
     }
 
@@ -48,14 +48,15 @@ class LockDelayTest {
     }
 
     private LockClient stock() {
-        return bench.open(bench.options(bench.server.address(), Bench.STEADY).stockProtocol(true));
+        return bench.open(
+                bench.options(bench.server.address(), ClientTestBed.STEADY).stockProtocol(true));
     }
 
     private static LockLease acquire(LockClient client, AcquireOptions options) throws Exception {
         return client.lock("door").tryAcquire(options).orElseThrow();
     }
 
-    private static void expire(Bench bench, LockClient client) {
+    private static void expire(ClientTestBed bench, LockClient client) {
         ServerSession session = client.core.session().serverSession();
         bench.server.expire(session.id());
     }
@@ -108,8 +109,11 @@ class LockDelayTest {
         expire(bench, holder);
         assertThat(get(lease.lost())).isEqualTo(LossReason.SESSION_EXPIRED);
         assertThat(bench.queued("door")).as("the place is kept").isEqualTo(2);
-        LockInfo.Entry kept =
-                OnBench.catchUp(bench.direct()).lock("door").inspect().holder().orElseThrow();
+        LockInfo.Entry kept = ClientTestBase.catchUp(bench.direct())
+                .lock("door")
+                .inspect()
+                .holder()
+                .orElseThrow();
         assertThat(kept.sessionId()).isZero();
         assertThat(bench.direct().lock("door").tryAcquire()).isEmpty();
         assertThat(stock().lock("door").tryAcquire()).isEmpty();

@@ -1,6 +1,6 @@
 package io.latchkey.client;
 
-import io.latchkey.client.testing.Bench;
+import io.latchkey.client.testing.ClientTestBed;
 import io.latchkey.client.testing.FaultProxy;
 import io.latchkey.server.zk.BenchNode;
 import java.nio.file.Path;
@@ -9,18 +9,18 @@ import org.junit.jupiter.api.Nested;
 
 /** Locks for readers and writers, and several locks at once, as on Apache ZooKeeper: on this server, in both ways. */
 class LockKindsOnLatchkeyTest {
-    private static Bench extended() {
-        return new Bench(new BenchNode(), false);
+    private static ClientTestBed extended() {
+        return new ClientTestBed(new BenchNode(), false);
     }
 
-    private static Bench stock() {
-        return new Bench(new BenchNode(), true);
+    private static ClientTestBed stock() {
+        return new ClientTestBed(new BenchNode(), true);
     }
 
     @Nested
     class ReadWrite extends ReadWriteLockTest {
         @Override
-        Bench bench(Path home) {
+        ClientTestBed bench(Path home) {
             return extended();
         }
     }
@@ -28,7 +28,7 @@ class LockKindsOnLatchkeyTest {
     @Nested
     class CuratorReadWrite extends CuratorReadWriteTest {
         @Override
-        Bench bench(Path home) {
+        ClientTestBed bench(Path home) {
             return extended();
         }
     }
@@ -36,7 +36,7 @@ class LockKindsOnLatchkeyTest {
     @Nested
     class StockReadWrite extends ReadWriteLockTest {
         @Override
-        Bench bench(Path home) {
+        ClientTestBed bench(Path home) {
             return stock();
         }
     }
@@ -44,7 +44,7 @@ class LockKindsOnLatchkeyTest {
     @Nested
     class StockCuratorReadWrite extends CuratorReadWriteTest {
         @Override
-        Bench bench(Path home) {
+        ClientTestBed bench(Path home) {
             return stock();
         }
     }
@@ -52,7 +52,7 @@ class LockKindsOnLatchkeyTest {
     @Nested
     class Multi extends MultiLockTest {
         @Override
-        Bench bench(Path home) {
+        ClientTestBed bench(Path home) {
             return extended();
         }
 
@@ -65,7 +65,7 @@ class LockKindsOnLatchkeyTest {
     @Nested
     class StockMulti extends MultiLockTest {
         @Override
-        Bench bench(Path home) {
+        ClientTestBed bench(Path home) {
             return stock();
         }
     }
@@ -73,17 +73,17 @@ class LockKindsOnLatchkeyTest {
     @Nested
     class AbortedWaits extends AbortedWaitsTest {
         @Override
-        Bench bench(Path home) {
+        ClientTestBed bench(Path home) {
             return extended();
         }
 
         @Override
-        List<Integer> requestsFor(Goal goal) {
-            return List.of(goal == Goal.PERMITS ? FaultProxy.TAKE_PERMITS : FaultProxy.ACQUIRE);
+        List<Integer> requestsFor(WaitTarget goal) {
+            return List.of(goal == WaitTarget.PERMITS ? FaultProxy.TAKE_PERMITS : FaultProxy.ACQUIRE);
         }
 
         @Override
-        List<Integer> requestsOfWaiting(Goal goal) {
+        List<Integer> requestsOfWaiting(WaitTarget goal) {
             return requestsFor(goal);
         }
     }
@@ -91,7 +91,7 @@ class LockKindsOnLatchkeyTest {
     @Nested
     class StockAbortedWaits extends AbortedWaitsTest {
         @Override
-        Bench bench(Path home) {
+        ClientTestBed bench(Path home) {
             return stock();
         }
     }
@@ -99,7 +99,7 @@ class LockKindsOnLatchkeyTest {
     @Nested
     class Kazoo extends KazooInteropTest {
         @Override
-        Bench bench(Path home) {
+        ClientTestBed bench(Path home) {
             return extended();
         }
 

@@ -1,6 +1,6 @@
 package io.latchkey.client;
 
-import io.latchkey.client.testing.Bench;
+import io.latchkey.client.testing.ClientTestBed;
 import io.latchkey.client.testing.FaultProxy;
 import io.latchkey.server.zk.BenchNode;
 import java.nio.file.Path;
@@ -8,14 +8,14 @@ import org.junit.jupiter.api.Nested;
 
 /** What locks must withstand on Apache ZooKeeper, they must withstand on this server, by its own requests. */
 class LocksOnLatchkeyTest {
-    private static Bench extended() {
-        return new Bench(new BenchNode(), false);
+    private static ClientTestBed extended() {
+        return new ClientTestBed(new BenchNode(), false);
     }
 
     @Nested
     class Fairness extends FairnessTest {
         @Override
-        Bench bench(Path home) {
+        ClientTestBed bench(Path home) {
             return extended();
         }
 
@@ -28,7 +28,7 @@ class LocksOnLatchkeyTest {
     @Nested
     class LostReplies extends LostRepliesTest {
         @Override
-        Bench bench(Path home) {
+        ClientTestBed bench(Path home) {
             return extended();
         }
 
@@ -41,7 +41,7 @@ class LocksOnLatchkeyTest {
     @Nested
     class CuratorInterop extends CuratorInteropTest {
         @Override
-        Bench bench(Path home) {
+        ClientTestBed bench(Path home) {
             return extended();
         }
     }
@@ -49,7 +49,7 @@ class LocksOnLatchkeyTest {
     @Nested
     class Guard extends GuardTest {
         @Override
-        Bench bench(Path home) {
+        ClientTestBed bench(Path home) {
             return extended();
         }
     }
@@ -57,7 +57,7 @@ class LocksOnLatchkeyTest {
     @Nested
     class HoldOptions extends HoldOptionsTest {
         @Override
-        Bench bench(Path home) {
+        ClientTestBed bench(Path home) {
             return extended();
         }
     }

@@ -3,7 +3,7 @@ package io.latchkey.client;
 import static io.latchkey.client.testing.Waiting.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.latchkey.client.testing.Bench;
+import io.latchkey.client.testing.ClientTestBed;
 import io.latchkey.server.zk.BenchNode;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -13,7 +13,7 @@ class LostDataTest {
     @Test
     void a_client_says_what_is_lost_and_starts_over() throws Exception {
         try (BenchNode after = new BenchNode();
-                Bench bench = new Bench(new BenchNode(), false)) {
+                ClientTestBed bench = new ClientTestBed(new BenchNode(), false)) {
             for (int i = 0; i < 10; i++) {
                 bench.direct().lock("more/" + i).acquire();
             }

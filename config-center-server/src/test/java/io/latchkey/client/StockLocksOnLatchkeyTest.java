@@ -1,20 +1,20 @@
 package io.latchkey.client;
 
-import io.latchkey.client.testing.Bench;
+import io.latchkey.client.testing.ClientTestBed;
 import io.latchkey.server.zk.BenchNode;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Nested;
 
 /** The same for clients that speak ZooKeeper's protocol only. */
 class StockLocksOnLatchkeyTest {
-    private static Bench stock() {
-        return new Bench(new BenchNode(), true);
+    private static ClientTestBed stock() {
+        return new ClientTestBed(new BenchNode(), true);
     }
 
     @Nested
     class Fairness extends FairnessTest {
         @Override
-        Bench bench(Path home) {
+        ClientTestBed bench(Path home) {
             return stock();
         }
     }
@@ -22,7 +22,7 @@ class StockLocksOnLatchkeyTest {
     @Nested
     class LostReplies extends LostRepliesTest {
         @Override
-        Bench bench(Path home) {
+        ClientTestBed bench(Path home) {
             return stock();
         }
     }
@@ -30,7 +30,7 @@ class StockLocksOnLatchkeyTest {
     @Nested
     class CuratorInterop extends CuratorInteropTest {
         @Override
-        Bench bench(Path home) {
+        ClientTestBed bench(Path home) {
             return stock();
         }
     }
@@ -38,7 +38,7 @@ class StockLocksOnLatchkeyTest {
     @Nested
     class DeadWaiters extends DeadWaitersTest {
         @Override
-        Bench bench(Path home) {
+        ClientTestBed bench(Path home) {
             return stock();
         }
     }

@@ -9,7 +9,7 @@ import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-import io.latchkey.client.testing.Bench;
+import io.latchkey.client.testing.ClientTestBed;
 import io.latchkey.server.zk.BenchNode;
 import java.time.Duration;
 import java.util.Map;
@@ -40,14 +40,14 @@ class WallClockTest {
             "io.latchkey.zab.runtime.engine.EngineEnvironment.of", "the leader's, for the times in znodes' Stats",
             "io.latchkey.server.common.WallClock.nowMs",
                     "told beside those times, so that ages can be reckoned; and ends tokens and certificates",
-            "io.latchkey.server.zk.ConnectionFigures.opened", "since when a connection is open, as cons tells it");
+            "io.latchkey.server.zk.ConnectionStats.opened", "since when a connection is open, as cons tells it");
 
     private final AtomicLong setBy = new AtomicLong();
-    private Bench bench;
+    private ClientTestBed bench;
 
     @BeforeEach
     void start() {
-        bench = new Bench(new BenchNode(() -> System.currentTimeMillis() + setBy.get()), false);
+        bench = new ClientTestBed(new BenchNode(() -> System.currentTimeMillis() + setBy.get()), false);
     }
 
     @AfterEach

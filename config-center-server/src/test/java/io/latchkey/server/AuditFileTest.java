@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /** The file has each record of the trail once, in order, whatever happens to the server and to the file. */
 @Tag("access-60")
-class AuditFileTest extends WithAuditTrail {
+class AuditFileTest extends AuditTestBase {
     private Path file;
 
     @BeforeEach
@@ -44,7 +44,7 @@ class AuditFileTest extends WithAuditTrail {
 
     private void awaitAll(Path... movedAway) throws Exception {
         List<JsonObject> trail = trail();
-        Nodes.until(
+        EmbeddedNodes.until(
                 "the file has the last record",
                 () -> Files.exists(file)
                         && Files.readString(file)
@@ -103,7 +103,8 @@ class AuditFileTest extends WithAuditTrail {
         start();
         change(1);
         List<JsonObject> trail = trail();
-        Nodes.until("the file is complete", () -> Files.readAllLines(file).size() >= trail.size());
+        EmbeddedNodes.until(
+                "the file is complete", () -> Files.readAllLines(file).size() >= trail.size());
         assertThat(lines(file).subList(3, trail.size())).isEqualTo(trail.subList(3, trail.size()));
     }
 
@@ -115,7 +116,8 @@ class AuditFileTest extends WithAuditTrail {
         start();
         makeUser("ben");
         List<JsonObject> trail = trail();
-        Nodes.until("the first record is there", () -> Files.readAllLines(file).size() > before);
+        EmbeddedNodes.until(
+                "the first record is there", () -> Files.readAllLines(file).size() > before);
         assertThat(lines(file).subList(before, before + 1)).isEqualTo(trail);
     }
 
@@ -130,7 +132,7 @@ class AuditFileTest extends WithAuditTrail {
         new BackupRestore(line -> {}).run(backup, data, data, new BackupRestore.Options(null, false, false));
         Path other = dir.resolve("log/earlier.json");
         nodes.start(1, data, Map.of(Settings.HTTP_AUDIT_FILE, other.toString()));
-        Nodes.until(
+        EmbeddedNodes.until(
                 "they are there",
                 () -> Files.exists(other) && Files.readAllLines(other).size() == 9);
         assertThat(lines(other))

@@ -6,7 +6,7 @@ import io.vertx.core.json.JsonObject;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-class AuditOriginTest extends WithAuditTrail {
+class AuditOriginTest extends AuditTestBase {
     @Test
     void tree_writes_over_http_are_attributed_like_other_http_writes() throws Exception {
         start(Map.of());

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
 
 /** A collector of logs that speaks syslog over TLS, and is not always there. */
 @Tag("access-62")
-class AuditSyslogTest extends WithAuditTrail {
+class AuditSyslogTest extends AuditTestBase {
     /** Of RFC 5424, with the fields that never change. */
     private static final Pattern MESSAGE = Pattern.compile(
             "<109>1 \\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d(?:\\.\\d+)?Z \\S+ latchkey - [\\w-]+"
@@ -111,7 +111,8 @@ class AuditSyslogTest extends WithAuditTrail {
     private void awaitAll() throws Exception {
         List<JsonObject> trail = trail();
         String last = last(trail).encode();
-        Nodes.until("the last record is there", () -> received.stream().anyMatch(message -> message.endsWith(last)));
+        EmbeddedNodes.until(
+                "the last record is there", () -> received.stream().anyMatch(message -> message.endsWith(last)));
         // what was on its way when a connection broke comes twice
         assertThat(received.stream().map(AuditSyslogTest::record).distinct().toList())
                 .isEqualTo(trail);
@@ -127,14 +128,14 @@ class AuditSyslogTest extends WithAuditTrail {
 
     @Test
     void a_collector_gets_each_record_in_order_whenever_it_comes() throws Exception {
-        Nodes.until("it is missed", () -> isMissed(true));
+        EmbeddedNodes.until("it is missed", () -> isMissed(true));
         NetServer first = collect();
         awaitAll();
-        Nodes.until("all is well", () -> isMissed(false));
+        EmbeddedNodes.until("all is well", () -> isMissed(false));
 
         Waiting.get(first.close().toCompletionStage());
         change(5);
-        Nodes.until("it is missed again", () -> isMissed(true));
+        EmbeddedNodes.until("it is missed again", () -> isMissed(true));
         nodes.stop(1);
         collect();
         start();
@@ -153,11 +154,11 @@ class AuditSyslogTest extends WithAuditTrail {
                 read(socket);
             }
         });
-        Nodes.until("a batch is lost", () -> crashes.get() > 0);
-        Nodes.until("the failure is reported", () -> isMissed(true));
+        EmbeddedNodes.until("a batch is lost", () -> crashes.get() > 0);
+        EmbeddedNodes.until("the failure is reported", () -> isMissed(true));
         crashing.set(false);
         awaitAll();
-        Nodes.until("the alert clears", () -> isMissed(false));
+        EmbeddedNodes.until("the alert clears", () -> isMissed(false));
     }
 
     /** Behaves like a hung collector that is killed later: the connection stays open, and is then reset. */
@@ -187,12 +188,12 @@ class AuditSyslogTest extends WithAuditTrail {
             attempts.incrementAndGet();
             socket.close();
         });
-        Nodes.until("a second attempt", () -> attempts.get() >= 2);
+        EmbeddedNodes.until("a second attempt", () -> attempts.get() >= 2);
         assertThat(isMissed(true)).isTrue();
         Waiting.get(dropping.close().toCompletionStage());
         collect();
         awaitAll();
-        Nodes.until("the alert clears", () -> isMissed(false));
+        EmbeddedNodes.until("the alert clears", () -> isMissed(false));
     }
 
     @Test
@@ -201,7 +202,7 @@ class AuditSyslogTest extends WithAuditTrail {
         awaitAll();
         Path position = dir.resolve("data/audit-syslog.position");
         List<JsonObject> trail = trail();
-        Nodes.until(
+        EmbeddedNodes.until(
                 "it is noted",
                 () -> Files.exists(position)
                         && Files.readString(position).equals(last(trail).encode()));
@@ -210,7 +211,7 @@ class AuditSyslogTest extends WithAuditTrail {
         start();
         change(1);
         List<JsonObject> now = trail();
-        Nodes.until("the next one comes", () -> !received.isEmpty());
+        EmbeddedNodes.until("the next one comes", () -> !received.isEmpty());
         assertThat(received).extracting(AuditSyslogTest::record).containsExactly(last(now));
     }
 }

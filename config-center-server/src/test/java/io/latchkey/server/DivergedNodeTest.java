@@ -13,8 +13,8 @@ import io.latchkey.zab.storage.DiskStorage;
 import io.latchkey.zab.storage.Storage;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.DataTree;
-import io.latchkey.zab.tree.GivenNode;
 import io.latchkey.zab.tree.NodeKind;
+import io.latchkey.zab.tree.TestNodeSpec;
 import io.latchkey.zab.tree.TreeLoader;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
@@ -118,7 +118,7 @@ class DivergedNodeTest {
     }
 
     private ZooKeeper connect(int id) throws Exception {
-        return Nodes.connected(clientPorts.get(id));
+        return EmbeddedNodes.connected(clientPorts.get(id));
     }
 
     private static byte[] bytes(String text) {
@@ -133,9 +133,9 @@ class DivergedNodeTest {
     }
 
     private static TreeLoader loader(long zxid) {
-        TreeLoader loader = GivenNode.loader(zxid);
+        TreeLoader loader = TestNodeSpec.loader(zxid);
         var stat = new io.latchkey.zab.tree.Stat(0, 0, 0, 0, 7, 0, 0, 0, 0, 0, 0);
-        loader.node("", new GivenNode(new byte[0], Acl.OPEN, NodeKind.PERSISTENT, 0, stat));
+        loader.node("", new TestNodeSpec(new byte[0], Acl.OPEN, NodeKind.PERSISTENT, 0, stat));
         return loader;
     }
 
@@ -155,7 +155,7 @@ class DivergedNodeTest {
         }
         ZooKeeper other = connect(1);
         write(other, "/first", "1");
-        Nodes.until("one of the others follows", () -> follows(2) || follows(3));
+        EmbeddedNodes.until("one of the others follows", () -> follows(2) || follows(3));
         int strange = follows(2) ? 2 : 3;
         connect(strange).close();
         stop(strange);
@@ -169,7 +169,7 @@ class DivergedNodeTest {
         }
         start(strange);
         connect(strange).close(); // which is a change that it must apply
-        Nodes.until("it has begun anew for the second time", () -> {
+        EmbeddedNodes.until("it has begun anew for the second time", () -> {
             write(other, "/more" + System.nanoTime(), "3");
             JsonObject cluster = cluster(strange);
             return cluster != null && cluster.getInteger("divergences") >= 2 && cluster.getBoolean("serving");

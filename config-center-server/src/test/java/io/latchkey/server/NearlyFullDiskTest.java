@@ -1,6 +1,6 @@
 package io.latchkey.server;
 
-import static io.latchkey.server.Nodes.create;
+import static io.latchkey.server.EmbeddedNodes.create;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -31,7 +31,7 @@ class NearlyFullDiskTest {
     Path dir;
 
     private final List<Path> mounted = new ArrayList<>();
-    private Nodes nodes = Nodes.alone();
+    private EmbeddedNodes nodes = EmbeddedNodes.alone();
 
     @AfterEach
     void stopAll() throws Exception {
@@ -63,7 +63,7 @@ class NearlyFullDiskTest {
     }
 
     private void startThree() throws Exception {
-        nodes = Nodes.three();
+        nodes = EmbeddedNodes.three();
         for (int id = 1; id <= 3; id++) {
             start(id);
         }
@@ -86,7 +86,7 @@ class NearlyFullDiskTest {
     }
 
     private void awaitReadOnly(int id, boolean readOnly) throws TimeoutException {
-        Nodes.until(
+        EmbeddedNodes.until(
                 "server " + id + " sees how much room there is",
                 () -> nodes.cluster(id).getBoolean("readOnly") == readOnly);
     }
@@ -144,13 +144,13 @@ class NearlyFullDiskTest {
             create(elsewhere, "/before");
             fill(leader);
             awaitReadOnly(leader, true);
-            Nodes.until("another one leads, and writes are taken all the time", () -> {
+            EmbeddedNodes.until("another one leads, and writes are taken all the time", () -> {
                 create(elsewhere, "/n" + System.nanoTime());
                 int now = nodes.leader();
                 return now != leader && now != 0;
             });
             create(elsewhere, "/after");
-            Nodes.until(
+            EmbeddedNodes.until(
                     "the one that led follows",
                     () -> nodes.cluster(leader).getString("role").equals("FOLLOWING"));
         }

@@ -82,7 +82,7 @@ class NodeVerticleTest {
     }
 
     private static ZooKeeper connect(Running node) throws Exception {
-        return Nodes.connected(node.node().clientPort());
+        return EmbeddedNodes.connected(node.node().clientPort());
     }
 
     private static byte[] bytes(String text) {
@@ -143,7 +143,7 @@ class NodeVerticleTest {
     void a_start_that_fails_is_over_when_all_that_it_has_begun_is_over() throws Exception {
         CountDownLatch refused = new CountDownLatch(1);
         CountDownLatch warm = new CountDownLatch(1);
-        Machine machine = new Machine() {
+        NodeEnvironment machine = new NodeEnvironment() {
             @Override
             public Storage open(DiskConfig config) throws IOException {
                 refused.countDown();

@@ -41,7 +41,7 @@ class ReleasesAndUpgradesTest {
 
     @Test
     void releases_begin_when_the_first_new_server_leads_and_no_version_is_missing() throws Exception {
-        try (Nodes nodes = Nodes.three()) {
+        try (EmbeddedNodes nodes = EmbeddedNodes.three()) {
             for (int id : List.of(1, 2, 3)) {
                 earlier.put(id, ServerWithoutUsers.start(nodes.config(id, data(id), Map.of())));
             }
@@ -55,7 +55,8 @@ class ReleasesAndUpgradesTest {
             for (int id : order) {
                 earlier.remove(id).close();
                 nodes.start(id, data(id), Map.of());
-                Nodes.until("server " + id + " serves", () -> nodes.cluster(id).getBoolean("serving"));
+                EmbeddedNodes.until(
+                        "server " + id + " serves", () -> nodes.cluster(id).getBoolean("serving"));
                 assertThat(nodes.http(id, "PUT", KEY).statusCode()).isIn(200, 201);
                 assertThat(nodes.http(id, "DELETE", KEY).statusCode()).isEqualTo(200);
                 versions += 2;
@@ -79,7 +80,7 @@ class ReleasesAndUpgradesTest {
                 Path.of(Objects.requireNonNull(getClass().getResource("/users-without-rules-for-elections.backup"))
                         .toURI());
         new BackupRestore(line -> {}).run(backup, data(1), data(1), new BackupRestore.Options(null, false, false));
-        try (Nodes nodes = Nodes.alone()) {
+        try (EmbeddedNodes nodes = EmbeddedNodes.alone()) {
             nodes.start(1, data(1), Map.of());
             JsonObject before = ask(nodes, "GET", "/keys/a", "");
             assertThat(ask(nodes, "GET", "/releases", "").getJsonArray("releases"))
@@ -95,10 +96,10 @@ class ReleasesAndUpgradesTest {
         }
     }
 
-    private static JsonObject ask(Nodes nodes, String method, String path, String body) {
+    private static JsonObject ask(EmbeddedNodes nodes, String method, String path, String body) {
         String ann =
                 "Basic " + Base64.getEncoder().encodeToString("ann:correct horse".getBytes(StandardCharsets.UTF_8));
-        HttpResponse<String> response = Nodes.send(
+        HttpResponse<String> response = EmbeddedNodes.send(
                 1,
                 nodes.request(1, "/api/v1/namespaces/orders" + path)
                         .header("Authorization", ann)

@@ -46,34 +46,34 @@ class RestoredClusterTest {
         ZooKeeper client;
         long seen;
         JsonObject token;
-        try (Nodes nodes = Nodes.alone()) {
+        try (EmbeddedNodes nodes = EmbeddedNodes.alone()) {
             nodes.start(1, dir.resolve("old"), settings);
-            client = Nodes.connected(clients);
+            client = EmbeddedNodes.connected(clients);
             client.register(event -> {
                 if (event.getState() == KeeperState.Expired) {
                     expired.complete(null);
                 }
             });
-            Nodes.create(client, "/app");
+            EmbeddedNodes.create(client, "/app");
             client.create("/app/me", null, Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
             ask(http, "PUT", "users/ann", "{\"password\": \"correct horse\", \"roles\": [\"admin\"]}");
             token = new JsonObject(ask(http, "POST", "tokens", "{\"name\": \"a\", \"roles\": [\"viewer\"]}"));
             assertThat(download(http, file).statusCode()).isEqualTo(200);
             ask(http, "DELETE", "tokens/" + token.getString("id"), "");
             assertThat(status(http, token)).isEqualTo(401);
-            Nodes.create(client, "/later");
+            EmbeddedNodes.create(client, "/later");
             seen = client.exists("/later", false).getCzxid();
         }
         new BackupRestore(line -> {})
                 .run(file, dir.resolve("new"), dir.resolve("new"), new BackupRestore.Options(null, false, true));
-        try (Nodes nodes = Nodes.alone()) {
+        try (EmbeddedNodes nodes = EmbeddedNodes.alone()) {
             nodes.start(1, dir.resolve("new"), settings);
             Waiting.get(expired);
             client.close();
-            ZooKeeper next = Nodes.connected(clients);
+            ZooKeeper next = EmbeddedNodes.connected(clients);
             assertThat(next.getChildren("/app", false)).isEmpty();
             assertThat(next.exists("/later", false)).isNull();
-            Nodes.create(next, "/later");
+            EmbeddedNodes.create(next, "/later");
             assertThat(next.exists("/later", false).getCzxid()).isGreaterThan(seen);
             next.close();
             assertThat(status(http, token)).as("revoked after the backup").isEqualTo(401);

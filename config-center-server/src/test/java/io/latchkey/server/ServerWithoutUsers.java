@@ -29,8 +29,8 @@ final class ServerWithoutUsers implements AutoCloseable {
     }
 
     static ServerWithoutUsers start(ServerConfig config) throws Exception {
-        NodeParts parts = new NodeParts(config);
-        Storage storage = Machine.local().open(parts.disk());
+        NodeComponentFactory parts = new NodeComponentFactory(config);
+        Storage storage = NodeEnvironment.local().open(parts.disk());
         Vertx vertx = NodeProcess.vertx(config);
         PeerConfig links = Objects.requireNonNull(config.peers());
         VertxPeerTransport peers =

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.latchkey.client.ClientOptions;
 import io.latchkey.client.LockClient;
-import io.latchkey.client.internal.session.Authorities;
+import io.latchkey.client.internal.session.SslContextFactory;
 import io.latchkey.client.testing.Ports;
 import io.latchkey.server.security.tls.TestCertificate;
 import io.latchkey.server.settings.ConfigException;
@@ -47,7 +47,7 @@ class TlsOnlyTest {
 
     @Test
     void clients_and_four_letter_words_are_served_by_tls() throws Exception {
-        try (Nodes nodes = Nodes.alone()) {
+        try (EmbeddedNodes nodes = EmbeddedNodes.alone()) {
             Map<Setting<?>, String> settings = settings(Map.of());
             int port = Integer.parseInt(settings.get(Settings.CLIENT_TLS_PORT));
             nodes.start(1, dir.resolve("data"), settings);
@@ -59,7 +59,7 @@ class TlsOnlyTest {
             try (LockClient client = LockClient.connect(options)) {
                 client.lock("orders/1").acquire().close();
             }
-            try (Socket socket = Authorities.trusting(dir.resolve("server.crt"))
+            try (Socket socket = SslContextFactory.trusting(dir.resolve("server.crt"))
                     .getSocketFactory()
                     .createSocket(InetAddress.getLoopbackAddress(), port)) {
                 socket.getOutputStream().write("conf".getBytes(StandardCharsets.US_ASCII));
@@ -74,7 +74,7 @@ class TlsOnlyTest {
 
     @Test
     void a_taken_port_is_named_with_its_own_flag() throws Exception {
-        try (Nodes nodes = Nodes.alone();
+        try (EmbeddedNodes nodes = EmbeddedNodes.alone();
                 java.net.ServerSocket taken = new java.net.ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             String port = Integer.toString(taken.getLocalPort());
             assertThatThrownBy(
@@ -85,7 +85,7 @@ class TlsOnlyTest {
     }
 
     private void refuses(Map<Setting<?>, String> more, String... parts) {
-        assertThatThrownBy(() -> Nodes.alone().config(1, dir.resolve("data"), settings(more)))
+        assertThatThrownBy(() -> EmbeddedNodes.alone().config(1, dir.resolve("data"), settings(more)))
                 .isInstanceOf(ConfigException.class)
                 .hasMessageContainingAll(parts);
     }
@@ -112,7 +112,7 @@ class TlsOnlyTest {
                 "2281",
                 Settings.CLIENT_TLS_ADDRESS,
                 "10.0.0.7"));
-        assertThat(Nodes.alone()
+        assertThat(EmbeddedNodes.alone()
                         .config(1, dir.resolve("data"), settings)
                         .clients()
                         .port())
@@ -121,7 +121,8 @@ class TlsOnlyTest {
 
     @Test
     void without_any_port_for_clients_it_does_not_start() {
-        assertThatThrownBy(() -> Nodes.alone().config(1, dir.resolve("data"), Map.of(Settings.CLIENT_PORT, "none")))
+        assertThatThrownBy(() ->
+                        EmbeddedNodes.alone().config(1, dir.resolve("data"), Map.of(Settings.CLIENT_PORT, "none")))
                 .hasMessageContaining("client.tlsPort must be set");
     }
 }

@@ -50,7 +50,7 @@ class UpgradeUnderPublishingTest {
 
     @Test
     void who_follows_misses_nothing_and_sees_all_in_order() throws Exception {
-        try (Nodes nodes = Nodes.three()) {
+        try (EmbeddedNodes nodes = EmbeddedNodes.three()) {
             for (int id : List.of(1, 2, 3)) {
                 ports.put(id, Integer.toString(Ports.free()));
                 earlier.put(id, ServerWithoutUsers.start(nodes.config(id, data(id), Map.of())));
@@ -103,10 +103,10 @@ class UpgradeUnderPublishingTest {
         }
     }
 
-    private void upgrade(Nodes nodes, int id) throws Exception {
+    private void upgrade(EmbeddedNodes nodes, int id) throws Exception {
         earlier.remove(id).close();
         nodes.start(id, data(id), Map.of(Settings.CLIENT_PORT, ports.get(id)));
-        Nodes.until("server " + id + " serves", () -> nodes.cluster(id).getBoolean("serving"));
+        EmbeddedNodes.until("server " + id + " serves", () -> nodes.cluster(id).getBoolean("serving"));
     }
 
     private void awaitMoreNumbers() throws Exception {

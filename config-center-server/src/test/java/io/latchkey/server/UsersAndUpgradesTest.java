@@ -57,7 +57,7 @@ class UsersAndUpgradesTest {
     @Tag("access-05")
     @Tag("access-06")
     void no_user_can_be_made_before_the_last_server_is_new_and_nobody_is_locked_out() throws Exception {
-        try (Nodes nodes = Nodes.three()) {
+        try (EmbeddedNodes nodes = EmbeddedNodes.three()) {
             for (int id : List.of(1, 2, 3)) {
                 earlier.put(id, ServerWithoutUsers.start(nodes.config(id, data(id), Map.of())));
             }
@@ -79,7 +79,8 @@ class UsersAndUpgradesTest {
 
                 upgrade(nodes, 3, Map.of());
                 expectOpen(nodes, 3, client, 200);
-                Nodes.until("a user can be made", () -> makeUser(nodes, 3).statusCode() == 200);
+                EmbeddedNodes.until(
+                        "a user can be made", () -> makeUser(nodes, 3).statusCode() == 200);
                 client.setData("/me", new byte[] {1}, -1); // who has not signed in goes on
                 assertThat(nodes.http(1, "GET", VALUE).statusCode()).isEqualTo(401);
             }
@@ -89,15 +90,16 @@ class UsersAndUpgradesTest {
     /** An older server would publish a draft with one approval where two are required. */
     @Test
     void reviews_are_rejected_while_a_member_is_rolled_back() throws Exception {
-        try (Nodes nodes = Nodes.three()) {
+        try (EmbeddedNodes nodes = EmbeddedNodes.three()) {
             for (int id : List.of(1, 2, 3)) {
                 nodes.start(id, data(id), Map.of(Settings.HTTP_ADMIN_KEY, KEY));
             }
-            Nodes.until("a key exists", () -> nodes.http(1, "PUT", VALUE).statusCode() / 100 == 2);
-            Nodes.until("a user exists", () -> makeUser(nodes, 1).statusCode() == 200);
+            EmbeddedNodes.until(
+                    "a key exists", () -> nodes.http(1, "PUT", VALUE).statusCode() / 100 == 2);
+            EmbeddedNodes.until("a user exists", () -> makeUser(nodes, 1).statusCode() == 200);
             nodes.stop(3);
             earlier.put(3, ServerWithoutUsers.start(nodes.config(3, data(3), Map.of())));
-            Nodes.until(
+            EmbeddedNodes.until(
                     "the level has dropped",
                     () -> answer(nodes, 1, "cluster", basic("ann")).body().contains("\"featureLevel\":0"));
             assertThat(asAnn(nodes, "PUT", "settings", "{\"review\": true}").body())
@@ -106,14 +108,14 @@ class UsersAndUpgradesTest {
 
             earlier.remove(3).close();
             nodes.start(3, data(3), Map.of());
-            Nodes.until(
+            EmbeddedNodes.until(
                     "reviews can be enabled",
                     () -> asAnn(nodes, "PUT", "settings", "{\"review\": true}").statusCode() == 200);
         }
     }
 
-    private static HttpResponse<String> asAnn(Nodes nodes, String method, String path, String body) {
-        return Nodes.send(
+    private static HttpResponse<String> asAnn(EmbeddedNodes nodes, String method, String path, String body) {
+        return EmbeddedNodes.send(
                 1,
                 nodes.request(1, "/api/v1/namespaces/orders/" + path)
                         .headers("Authorization", basic("ann"), "Content-Type", "application/json")
@@ -135,14 +137,14 @@ class UsersAndUpgradesTest {
         Path backup =
                 Path.of(Objects.requireNonNull(getClass().getResource("/users-without-rules-for-elections.backup"))
                         .toURI());
-        try (Nodes nodes = Nodes.three()) {
+        try (EmbeddedNodes nodes = EmbeddedNodes.three()) {
             for (int id : List.of(1, 2, 3)) {
                 new BackupRestore(line -> {})
                         .run(backup, data(id), data(id), new BackupRestore.Options(null, false, withoutTokens));
                 nodes.start(id, data(id), Map.of());
             }
             for (int id : List.of(1, 2, 3)) {
-                Nodes.until(
+                EmbeddedNodes.until(
                         "server " + id + " serves",
                         () -> nodes.http(id, "GET", "/readyz").statusCode() == 200);
                 expectUsers(nodes, id, withoutTokens ? 401 : 200);
@@ -150,7 +152,7 @@ class UsersAndUpgradesTest {
         }
     }
 
-    private static void expectUsers(Nodes nodes, int id, int forToken) throws Exception {
+    private static void expectUsers(EmbeddedNodes nodes, int id, int forToken) throws Exception {
         String ann = basic("ann");
         assertThat(List.of(
                         status(nodes, id, "access/users", ann),
@@ -175,12 +177,12 @@ class UsersAndUpgradesTest {
         return "Basic " + Base64.getEncoder().encodeToString((name + ":" + PASSWORD).getBytes(StandardCharsets.UTF_8));
     }
 
-    private static int status(Nodes nodes, int id, String path, String who) {
+    private static int status(EmbeddedNodes nodes, int id, String path, String who) {
         return answer(nodes, id, path, who).statusCode();
     }
 
-    private static HttpResponse<String> answer(Nodes nodes, int id, String path, String who) {
-        return Nodes.send(
+    private static HttpResponse<String> answer(EmbeddedNodes nodes, int id, String path, String who) {
+        return EmbeddedNodes.send(
                 id, nodes.request(id, "/api/v1/" + path).header("Authorization", who), BodyHandlers.ofString());
     }
 
@@ -188,26 +190,26 @@ class UsersAndUpgradesTest {
         return dir.resolve("node-" + id);
     }
 
-    private void upgrade(Nodes nodes, int id, Map<Setting<?>, String> more) throws Exception {
+    private void upgrade(EmbeddedNodes nodes, int id, Map<Setting<?>, String> more) throws Exception {
         earlier.remove(id).close();
         Map<Setting<?>, String> settings = new HashMap<>(more);
         settings.put(Settings.HTTP_ADMIN_KEY, KEY);
         nodes.start(id, data(id), settings);
-        Nodes.until("server " + id + " serves", () -> nodes.cluster(id).getBoolean("serving"));
+        EmbeddedNodes.until("server " + id + " serves", () -> nodes.cluster(id).getBoolean("serving"));
     }
 
     /** All may do what they could before. */
-    private static void expectOpen(Nodes nodes, int id, ZooKeeper client, int status) throws Exception {
+    private static void expectOpen(EmbeddedNodes nodes, int id, ZooKeeper client, int status) throws Exception {
         assertThat(nodes.http(id, "PUT", VALUE).statusCode()).isEqualTo(status);
         assertThat(nodes.http(id, "GET", VALUE).statusCode()).isEqualTo(200);
         client.setData("/config/orders/a", new byte[] {1}, -1);
     }
 
-    private static void expectRefusal(Nodes nodes, int id, String which) throws Exception {
-        Nodes.until(
+    private static void expectRefusal(EmbeddedNodes nodes, int id, String which) throws Exception {
+        EmbeddedNodes.until(
                 "server " + id + " has heard the others",
                 () -> !nodes.http(id, "GET", "/api/v1/cluster").body().contains("UNKNOWN"));
-        Nodes.until("only earlier servers are in the way", () -> {
+        EmbeddedNodes.until("only earlier servers are in the way", () -> {
             HttpResponse<String> refused = makeUser(nodes, id);
             assertThat(refused.statusCode()).as(refused.body()).isEqualTo(409);
             return refused.body().contains("start or upgrade " + which + "\"");
@@ -217,9 +219,9 @@ class UsersAndUpgradesTest {
                 .isEqualTo(200);
     }
 
-    private static HttpResponse<String> makeUser(Nodes nodes, int id) {
+    private static HttpResponse<String> makeUser(EmbeddedNodes nodes, int id) {
         JsonObject ann = new JsonObject().put("password", PASSWORD).put("roles", List.of("admin"));
-        return Nodes.send(
+        return EmbeddedNodes.send(
                 id,
                 nodes.request(id, "/api/v1/access/users/ann")
                         .headers("Authorization", "Bearer " + KEY, "Content-Type", "application/json")

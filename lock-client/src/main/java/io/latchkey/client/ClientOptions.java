@@ -1,7 +1,7 @@
 package io.latchkey.client;
 
-import io.latchkey.certificates.StoreFile;
-import io.latchkey.client.internal.session.Authorities;
+import io.latchkey.certificates.KeyStoreSource;
+import io.latchkey.client.internal.session.SslContextFactory;
 import io.latchkey.client.session.ConnectString;
 import io.latchkey.client.session.MonotonicClock;
 import io.latchkey.client.session.NetworkLoop;
@@ -330,7 +330,7 @@ public record ClientOptions(
          * @throws IllegalArgumentException if the file contains no certificate
          */
         public Builder tls(Path authorities) {
-            return tls(Authorities.trusting(authorities));
+            return tls(SslContextFactory.trusting(authorities));
         }
 
         /**
@@ -343,7 +343,7 @@ public record ClientOptions(
          * @throws IllegalArgumentException if a file is missing or invalid
          */
         public Builder tls(Path authorities, Path certificate, Path key) {
-            return tls(Authorities.trusting(authorities, new StoreFile(certificate, key, null)));
+            return tls(SslContextFactory.trusting(authorities, new KeyStoreSource(certificate, key, null)));
         }
 
         /**
@@ -356,7 +356,7 @@ public record ClientOptions(
          * @throws IllegalArgumentException if a file is missing or invalid
          */
         public Builder tls(Path authorities, Path certificate, Path key, String password) {
-            return tls(Authorities.trusting(authorities, new StoreFile(certificate, key, password)));
+            return tls(SslContextFactory.trusting(authorities, new KeyStoreSource(certificate, key, password)));
         }
 
         /** Enables TLS with the given context. If the context has a client certificate, the client presents it. */

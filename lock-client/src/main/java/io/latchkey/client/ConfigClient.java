@@ -1,11 +1,11 @@
 package io.latchkey.client;
 
+import io.latchkey.client.internal.config.DefaultConfigView;
 import io.latchkey.client.internal.config.KeyPath;
-import io.latchkey.client.internal.config.MirrorView;
-import io.latchkey.client.internal.config.Publication;
-import io.latchkey.client.internal.session.ClientCore;
-import io.latchkey.client.internal.session.ProtocolOffer;
-import io.latchkey.client.internal.snapshot.SavedView;
+import io.latchkey.client.internal.config.PublishOperation;
+import io.latchkey.client.internal.session.RequestedFeatures;
+import io.latchkey.client.internal.session.SharedClientState;
+import io.latchkey.client.internal.snapshot.ConfigSnapshotFile;
 import io.latchkey.client.internal.watch.TreeWatches;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -24,11 +24,11 @@ import java.util.concurrent.Executor;
  * the same data under {@code /config}.
  */
 public final class ConfigClient implements AutoCloseable {
-    private final ClientCore core;
+    private final SharedClientState core;
     private final TreeWatches trees;
     private final boolean owned;
 
-    private ConfigClient(ClientCore core, TreeWatches trees, boolean owned) {
+    private ConfigClient(SharedClientState core, TreeWatches trees, boolean owned) {
         this.core = core;
         this.trees = trees;
         this.owned = owned;
@@ -54,7 +54,7 @@ public final class ConfigClient implements AutoCloseable {
      *     snapshot
      */
     public static ConfigClient connect(ClientOptions options) {
-        ClientCore core = ClientCore.open(options, ProtocolOffer.EXTENDED, hasSnapshots(options));
+        SharedClientState core = SharedClientState.open(options, RequestedFeatures.EXTENDED, hasSnapshots(options));
         return new ConfigClient(core, new TreeWatches(core), true);
     }
 
@@ -65,12 +65,12 @@ public final class ConfigClient implements AutoCloseable {
      *     ServiceUnavailableException}
      */
     public static CompletionStage<ConfigClient> connectAsync(ClientOptions options) {
-        return ClientCore.openAsync(options, ProtocolOffer.EXTENDED, hasSnapshots(options))
+        return SharedClientState.openAsync(options, RequestedFeatures.EXTENDED, hasSnapshots(options))
                 .thenApply(core -> new ConfigClient(core, new TreeWatches(core), true));
     }
 
     private static boolean hasSnapshots(ClientOptions options) {
-        return options.snapshotDir() != null && SavedView.isIn(options.snapshotDir());
+        return options.snapshotDir() != null && ConfigSnapshotFile.isIn(options.snapshotDir());
     }
 
     /**
@@ -91,7 +91,7 @@ public final class ConfigClient implements AutoCloseable {
 
     /** Opens a view like {@link #view(String)}, with options. */
     public ConfigView view(String prefix, ViewOptions options) {
-        return MirrorView.open(core, trees, new KeyPath(core.options().configRoot(), prefix), options);
+        return DefaultConfigView.open(core, trees, new KeyPath(core.options().configRoot(), prefix), options);
     }
 
     /**
@@ -101,7 +101,7 @@ public final class ConfigClient implements AutoCloseable {
      * @param executor runs the listener, one call at a time
      */
     public ConfigView view(String prefix, ViewOptions options, ConfigListener listener, Executor executor) {
-        return MirrorView.open(
+        return DefaultConfigView.open(
                 core, trees, new KeyPath(core.options().configRoot(), prefix), options, listener, executor);
     }
 
@@ -114,7 +114,7 @@ public final class ConfigClient implements AutoCloseable {
      *     {@link ServiceUnavailableException} (not written) or {@link OutcomeUnknownException} (possibly written)
      */
     public CompletionStage<Integer> publish(String key, String value) {
-        return core.callbacks().publish(Publication.put(core, key(key), value, PublishOptions.always()));
+        return core.callbacks().publish(PublishOperation.put(core, key(key), value, PublishOptions.always()));
     }
 
     /**
@@ -126,7 +126,7 @@ public final class ConfigClient implements AutoCloseable {
      */
     public CompletionStage<Integer> publish(String key, String value, LockGuard guard) {
         return core.callbacks()
-                .publish(Publication.put(
+                .publish(PublishOperation.put(
                         core, key(key), value, PublishOptions.always().withGuard(guard)));
     }
 
@@ -168,7 +168,7 @@ public final class ConfigClient implements AutoCloseable {
      *     {@link LeaseLostException}
      */
     public CompletionStage<Integer> publish(String key, String value, PublishOptions options) {
-        return core.callbacks().publish(Publication.put(core, key(key), value, options));
+        return core.callbacks().publish(PublishOperation.put(core, key(key), value, options));
     }
 
     /**
@@ -178,7 +178,7 @@ public final class ConfigClient implements AutoCloseable {
      *     like {@link #publish(String, String)}
      */
     public CompletionStage<Boolean> remove(String key) {
-        return core.callbacks().publish(Publication.remove(core, key(key), PublishOptions.always()));
+        return core.callbacks().publish(PublishOperation.remove(core, key(key), PublishOptions.always()));
     }
 
     /**
@@ -198,7 +198,7 @@ public final class ConfigClient implements AutoCloseable {
      *     LeaseLostException}
      */
     public CompletionStage<Boolean> remove(String key, PublishOptions options) {
-        return core.callbacks().publish(Publication.remove(core, key(key), options));
+        return core.callbacks().publish(PublishOperation.remove(core, key(key), options));
     }
 
     /** Starts a release, which changes several keys atomically. */

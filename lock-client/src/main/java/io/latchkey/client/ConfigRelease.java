@@ -3,7 +3,7 @@ package io.latchkey.client;
 import io.latchkey.client.internal.config.KeyPath;
 import io.latchkey.client.internal.config.ReleaseAttempt;
 import io.latchkey.client.internal.config.ReleaseAttempt.Change;
-import io.latchkey.client.internal.session.ClientCore;
+import io.latchkey.client.internal.session.SharedClientState;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -25,13 +25,13 @@ public final class ConfigRelease {
 
     private static final int BYTES_OF_CHANGE = 100;
 
-    private final ClientCore core;
+    private final SharedClientState core;
     private final Map<String, Change> changes = new LinkedHashMap<>();
     private @Nullable String author;
     private String comment = "";
     private @Nullable LockGuard guard;
 
-    ConfigRelease(ClientCore core) {
+    ConfigRelease(SharedClientState core) {
         this.core = core;
     }
 

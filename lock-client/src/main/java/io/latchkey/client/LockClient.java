@@ -2,13 +2,13 @@ package io.latchkey.client;
 
 import io.latchkey.client.internal.barrier.NodeBarrier;
 import io.latchkey.client.internal.barrier.NodeDoubleBarrier;
-import io.latchkey.client.internal.counter.Counters;
+import io.latchkey.client.internal.counter.CounterFactory;
 import io.latchkey.client.internal.election.ActiveTerms;
 import io.latchkey.client.internal.election.QueueElection;
 import io.latchkey.client.internal.group.NodeGroup;
-import io.latchkey.client.internal.lock.Locks;
-import io.latchkey.client.internal.session.ClientCore;
-import io.latchkey.client.internal.session.ProtocolOffer;
+import io.latchkey.client.internal.lock.LockFactory;
+import io.latchkey.client.internal.session.RequestedFeatures;
+import io.latchkey.client.internal.session.SharedClientState;
 import io.latchkey.client.internal.watch.NodeWatches;
 import io.latchkey.client.internal.watch.TreeWatches;
 import java.time.Duration;
@@ -30,21 +30,21 @@ import java.util.concurrent.CompletionStage;
  * prefers a connection to the cluster leader, which orders all lock requests, but works with any server.
  */
 public final class LockClient implements AutoCloseable {
-    final ClientCore core;
-    private final Locks locks;
-    private final Locks elections;
+    final SharedClientState core;
+    private final LockFactory locks;
+    private final LockFactory elections;
     private final NodeWatches watches;
     final TreeWatches trees;
-    private final Counters counts;
+    private final CounterFactory counts;
     private final ActiveTerms terms = new ActiveTerms();
 
-    private LockClient(ClientCore core) {
+    private LockClient(SharedClientState core) {
         this.core = core;
-        this.locks = new Locks(core, core.options().lockRoot(), "");
-        this.elections = new Locks(core, core.options().electionRoot(), "/elections/");
+        this.locks = new LockFactory(core, core.options().lockRoot(), "");
+        this.elections = new LockFactory(core, core.options().electionRoot(), "/elections/");
         this.watches = new NodeWatches(core);
         this.trees = new TreeWatches(core);
-        this.counts = new Counters(core, watches);
+        this.counts = new CounterFactory(core, watches);
     }
 
     /**
@@ -64,7 +64,7 @@ public final class LockClient implements AutoCloseable {
      * @throws ServiceUnavailableException if no session is established within {@link ClientOptions#connectTimeout}
      */
     public static LockClient connect(ClientOptions options) {
-        return new LockClient(ClientCore.open(options, ProtocolOffer.LEADER));
+        return new LockClient(SharedClientState.open(options, RequestedFeatures.LEADER));
     }
 
     /**
@@ -74,7 +74,8 @@ public final class LockClient implements AutoCloseable {
      *     ServiceUnavailableException}
      */
     public static CompletionStage<LockClient> connectAsync(ClientOptions options) {
-        return ClientCore.openAsync(options, ProtocolOffer.LEADER, false).thenApply(LockClient::new);
+        return SharedClientState.openAsync(options, RequestedFeatures.LEADER, false)
+                .thenApply(LockClient::new);
     }
 
     /**

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Waits that end while a request is under way, whichever it is: nobody waits on, and nothing stays. */
-class AbortedWaitsTest extends OnBench {
+class AbortedWaitsTest extends ClientTestBase {
     private static final AcquireOptions FOREVER = AcquireOptions.waitForever();
 
     /** How the wait ends. */
@@ -27,7 +27,7 @@ class AbortedWaitsTest extends OnBench {
     }
 
     /** The requests that are sent on the way to what is free. */
-    List<Integer> requestsFor(Goal goal) {
+    List<Integer> requestsFor(WaitTarget goal) {
         return switch (goal) {
             case LOCK -> List.of(FaultProxy.CREATE_CONTAINER, FaultProxy.CREATE, FaultProxy.LIST);
             case SEVERAL -> List.of(FaultProxy.CREATE_CONTAINER, FaultProxy.MULTI, FaultProxy.LIST);
@@ -37,7 +37,7 @@ class AbortedWaitsTest extends OnBench {
     }
 
     /** Those that are sent besides by one who finds that others hold it. */
-    List<Integer> requestsOfWaiting(Goal goal) {
+    List<Integer> requestsOfWaiting(WaitTarget goal) {
         return List.of(FaultProxy.GET_DATA);
     }
 
@@ -45,24 +45,24 @@ class AbortedWaitsTest extends OnBench {
     @EnumSource(End.class)
     @Tag("trap-02")
     void a_wait_for_a_lock_ends_whatever_is_under_way(End end) throws Exception {
-        assertNothingStays(Goal.LOCK, end);
+        assertNothingStays(WaitTarget.LOCK, end);
     }
 
     @ParameterizedTest
     @EnumSource(End.class)
     @Tag("trap-38")
     void a_wait_for_several_locks_ends_whatever_is_under_way(End end) throws Exception {
-        assertNothingStays(Goal.SEVERAL, end);
+        assertNothingStays(WaitTarget.SEVERAL, end);
     }
 
     @ParameterizedTest
     @EnumSource(End.class)
     @Tag("trap-07")
     void a_wait_for_permits_ends_whatever_is_under_way(End end) throws Exception {
-        assertNothingStays(Goal.PERMITS, end);
+        assertNothingStays(WaitTarget.PERMITS, end);
     }
 
-    private void assertNothingStays(Goal goal, End end) throws Exception {
+    private void assertNothingStays(WaitTarget goal, End end) throws Exception {
         for (int request : requestsFor(goal)) {
             assertNothingStays(goal, request, "free/" + request, end);
         }
@@ -74,7 +74,7 @@ class AbortedWaitsTest extends OnBench {
         }
     }
 
-    private void assertNothingStays(Goal goal, int request, String name, End end) throws Exception {
+    private void assertNothingStays(WaitTarget goal, int request, String name, End end) throws Exception {
         int before = goal.entries(bench, name);
         try (LockClient client = bench.behindProxy()) {
             if (before == 0 && request != FaultProxy.CREATE_CONTAINER) {
@@ -110,7 +110,7 @@ class AbortedWaitsTest extends OnBench {
     void a_closed_client_says_so() throws Exception {
         LockClient client = bench.direct();
         client.close();
-        for (Goal goal : Goal.values()) {
+        for (WaitTarget goal : WaitTarget.values()) {
             for (AcquireOptions options : List.of(FOREVER, AcquireOptions.within(Waiting.BOUND))) {
                 assertThatThrownBy(() -> get(goal.ask(client, "door", options)))
                         .hasCauseInstanceOf(LockUnavailableException.class)

@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /** More requests than a connection takes at once. */
-class BacklogTest extends OnBench {
+class BacklogTest extends ClientTestBase {
     private static final int REQUESTS = 2_000;
     private static final Duration REQUEST_TIMEOUT = Duration.ofMillis(100);
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A barrier that is closed or open. */
-class BarrierTest extends OnBench {
+class BarrierTest extends ClientTestBase {
     private static final Duration LONG = Waiting.BOUND;
 
     @Test

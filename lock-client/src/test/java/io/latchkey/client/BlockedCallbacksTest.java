@@ -5,7 +5,7 @@ import static io.latchkey.client.testing.Waiting.get;
 import static io.latchkey.client.testing.Waiting.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.latchkey.client.testing.Bench;
+import io.latchkey.client.testing.ClientTestBed;
 import io.latchkey.client.testing.ShiftedClock;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Code of the application that blocks where it should not: the client's own affair, whatever server it has. */
-class BlockedCallbacksTest extends OnBench {
+class BlockedCallbacksTest extends ClientTestBase {
     private static final int BLOCKERS = 20;
 
     private final ShiftedClock clock = new ShiftedClock();
@@ -66,7 +66,7 @@ class BlockedCallbacksTest extends OnBench {
         CountDownLatch end = new CountDownLatch(1);
         ExecutorService own = Executors.newSingleThreadExecutor();
         own.execute(() -> awaitUninterruptibly(end));
-        LockClient client = bench.open(bench.options(bench.proxy.address(), Bench.STEADY)
+        LockClient client = bench.open(bench.options(bench.proxy.address(), ClientTestBed.STEADY)
                 .clock(clock)
                 .executor(own)); // the application's executor is stuck
         Queue<String> told = new ConcurrentLinkedQueue<>();

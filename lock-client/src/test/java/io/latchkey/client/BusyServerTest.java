@@ -9,17 +9,17 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** An answer is lost, and who asks what became of it is told that there is no time for that. */
-class BusyServerTest extends OnBench {
+class BusyServerTest extends ClientTestBase {
     @Test
     @Tag("trap-01")
     void what_may_have_been_made_is_looked_for_until_a_server_has_time() throws Exception {
-        for (Goal goal : Goal.values()) {
+        for (WaitTarget goal : WaitTarget.values()) {
             String name = "busy-" + goal;
             LockClient client = bench.behindProxy();
             client.semaphore(name, 2).setMax(2); // else somebody asks whether that exists
             get(goal.ask(client, name, AcquireOptions.waitForever())).close();
             until("nobody is there", () -> goal.entries(bench, name) == 0);
-            bench.proxy.dropNextReplyTo(goal == Goal.LOCK ? FaultProxy.CREATE : FaultProxy.MULTI);
+            bench.proxy.dropNextReplyTo(goal == WaitTarget.LOCK ? FaultProxy.CREATE : FaultProxy.MULTI);
             bench.proxy.refuseNext(FaultProxy.EXISTS, FaultProxy.THROTTLED);
             get(goal.ask(client, name, AcquireOptions.waitForever())).close();
             assertThat(bench.proxy.dropped()).as("all happened for " + goal).isTrue();

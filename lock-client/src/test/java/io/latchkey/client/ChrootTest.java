@@ -3,20 +3,20 @@ package io.latchkey.client;
 import static io.latchkey.client.testing.Waiting.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.latchkey.client.testing.Bench;
+import io.latchkey.client.testing.ClientTestBed;
 import io.latchkey.client.testing.Waiting;
 import org.junit.jupiter.api.Test;
 
 /** A connect string that ends with a path which nobody has made. */
-class ChrootTest extends OnBench {
+class ChrootTest extends ClientTestBase {
     @Test
     void it_is_made_with_the_first_thing_that_is_made_below_it() throws Exception {
-        LockClient client = bench.open(bench.options(bench.server.address() + "/team/app", Bench.STEADY));
+        LockClient client = bench.open(bench.options(bench.server.address() + "/team/app", ClientTestBed.STEADY));
         client.lock("orders/42").acquire().close();
         assertThat(bench.server.children("/team/app")).contains("locks");
         assertThat(get(client.counter("numbers").addAsync(1))).isEqualTo(1);
-        ClientOptions other =
-                bench.options(bench.server.address() + "/other", Bench.STEADY).build();
+        ClientOptions other = bench.options(bench.server.address() + "/other", ClientTestBed.STEADY)
+                .build();
         try (ConfigClient config = ConfigClient.connect(other);
                 ConfigView view = config.view("ns").ready(Waiting.BOUND)) {
             get(config.publish("ns/key", "value"));

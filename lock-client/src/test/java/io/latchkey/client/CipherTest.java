@@ -5,7 +5,7 @@ import static io.latchkey.client.testing.Waiting.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.latchkey.client.testing.LogOfClass;
+import io.latchkey.client.testing.LogCapture;
 import io.latchkey.client.testing.StockServer;
 import io.latchkey.client.testing.Waiting;
 import java.nio.charset.StandardCharsets;
@@ -54,7 +54,7 @@ class CipherTest {
     void a_secret_is_in_no_message_and_in_no_file(@TempDir Path data) throws Exception {
         AesCipher cipher = AesCipher.of(KEY);
         try (StockServer server = new StockServer(data, 2000);
-                LogOfClass log = new LogOfClass(Class.forName("io.latchkey.client.internal.config.MirrorView"));
+                LogCapture log = new LogCapture(Class.forName("io.latchkey.client.internal.config.DefaultConfigView"));
                 ConfigClient client = ConfigClient.connect(ClientOptions.builder(server.address())
                         .cipher(cipher)
                         .snapshotDir(dir)
@@ -100,7 +100,7 @@ class CipherTest {
         AesCipher cipher = AesCipher.of(KEY);
         String secret = "*x7${tiger42}q";
         try (StockServer server = new StockServer(data, 2000);
-                LogOfClass log = new LogOfClass(Class.forName("io.latchkey.client.internal.config.LiveDocument"));
+                LogCapture log = new LogCapture(Class.forName("io.latchkey.client.internal.config.LiveDocument"));
                 ConfigClient client = ConfigClient.connect(server.address())) {
             get(client.publish("app/db.password", cipher.encrypt(secret)));
             get(client.publish("app/url", "user:${db.password}"));

@@ -10,7 +10,7 @@ import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 
 /** What is left of a client: it has no server to wait for. */
-class ClosedClientTest extends OnBench {
+class ClosedClientTest extends ClientTestBase {
     private static void assertClosed(ThrowingCallable call) {
         assertThatThrownBy(call).hasMessageContaining("the client has been closed");
     }

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Views that lose their connection, and find everything again. */
-class ConfigResyncTest extends OnBench {
+class ConfigResyncTest extends ClientTestBase {
     private static final Duration PATIENCE = Waiting.BOUND;
     private static final int SET_DATA = 5;
 

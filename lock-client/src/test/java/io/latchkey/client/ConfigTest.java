@@ -6,7 +6,7 @@ import static io.latchkey.client.testing.Waiting.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.latchkey.client.testing.LogOfClass;
+import io.latchkey.client.testing.LogCapture;
 import io.latchkey.client.testing.StockServer;
 import io.latchkey.client.testing.Waiting;
 import java.nio.charset.Charset;
@@ -182,7 +182,7 @@ class ConfigTest {
         assertThat(take(changes).after()).isEqualTo("40");
         assertThat(take(changes).after()).isEqualTo("many");
         assertThat(take(changes).after()).isEqualTo("more");
-        try (LogOfClass log = new LogOfClass(Class.forName("io.latchkey.client.internal.config.MirrorView"))) {
+        try (LogCapture log = new LogCapture(Class.forName("io.latchkey.client.internal.config.DefaultConfigView"))) {
             assertThat(view.getInt("max", 20)).isEqualTo(40);
             assertThat(view.getInt("max", 20)).isEqualTo(40);
             assertThat(log.messages())
@@ -273,7 +273,7 @@ class ConfigTest {
         other.setData("/config/encoded/c.properties", "greeting=你好".getBytes(Charset.forName("GBK")), -1);
         other.close();
         ConfigView view = client.view("encoded").ready(PATIENCE);
-        try (LogOfClass log = new LogOfClass(Class.forName("io.latchkey.client.internal.config.MirrorView"))) {
+        try (LogCapture log = new LogCapture(Class.forName("io.latchkey.client.internal.config.DefaultConfigView"))) {
             assertThat(view.snapshot()).containsOnlyKeys("a.properties");
             assertThat(view.snapshot()).containsOnlyKeys("a.properties");
             assertThat(view.keys()).containsExactly("a.properties", "b.properties", "c.properties");
@@ -297,7 +297,7 @@ class ConfigTest {
         assertThat(timeout.get()).isEqualTo(Duration.ofSeconds(2));
         get(client.publish("live/timeout", "soon"));
         until("the bad value is here", () -> view.getString("timeout", "").equals("soon"));
-        try (LogOfClass log = new LogOfClass(Class.forName("io.latchkey.client.internal.config.MirrorView"))) {
+        try (LogCapture log = new LogCapture(Class.forName("io.latchkey.client.internal.config.DefaultConfigView"))) {
             assertThat(timeout.get()).isEqualTo(Duration.ofSeconds(2));
             assertThat(log.messages()).allMatch(line -> line.contains("key timeout of ConfigView[live"));
             assertThat(log.messages()).as("a value may be a secret").noneMatch(line -> line.contains("soon"));

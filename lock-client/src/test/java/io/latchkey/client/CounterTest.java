@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Counters and latches: each change happens once, whatever becomes of the answer. */
-class CounterTest extends OnBench {
+class CounterTest extends ClientTestBase {
     private static final int REQUESTS_BETWEEN_FAULTS = 200;
 
     @Test

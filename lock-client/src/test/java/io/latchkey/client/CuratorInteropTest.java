@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** One queue with Curator's InterProcessMutex on the same path. */
-class CuratorInteropTest extends OnBench {
+class CuratorInteropTest extends ClientTestBase {
     private CuratorFramework curator;
 
     @BeforeEach

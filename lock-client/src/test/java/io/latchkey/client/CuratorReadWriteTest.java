@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** One queue with Curator's InterProcessReadWriteLock on the same path. */
-class CuratorReadWriteTest extends OnBench {
+class CuratorReadWriteTest extends ClientTestBase {
     private CuratorFramework curator;
     private InterProcessReadWriteLock theirs;
     private DReadWriteLock ours;

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Queues in which most have died while they waited. */
-class DeadWaitersTest extends OnBench {
+class DeadWaitersTest extends ClientTestBase {
     /** Of sessions that end by themselves. */
     private static final Duration SHORT = Duration.ofSeconds(4);
 

@@ -5,7 +5,7 @@ import static io.latchkey.client.testing.Waiting.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.latchkey.client.testing.Bench;
+import io.latchkey.client.testing.ClientTestBed;
 import io.latchkey.client.testing.FaultProxy;
 import io.latchkey.client.testing.Waiting;
 import java.time.Duration;
@@ -26,9 +26,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Members of double barriers that lose answers, connections, sessions, their node or patience. */
-class DoubleBarrierLossTest extends OnBench {
+class DoubleBarrierLossTest extends ClientTestBase {
     /** Who waits for more than its own time waits for its session, or for ever. */
-    private static final long TOO_LONG_MILLIS = Bench.STEADY.toMillis() / 2;
+    private static final long TOO_LONG_MILLIS = ClientTestBed.STEADY.toMillis() / 2;
 
     private static final Duration LONG = Waiting.BOUND;
     private static final Duration SHORT = Duration.ofMillis(400);

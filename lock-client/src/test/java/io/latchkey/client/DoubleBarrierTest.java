@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Members that enter and leave together. */
-class DoubleBarrierTest extends OnBench {
+class DoubleBarrierTest extends ClientTestBase {
     private static final Duration LONG = Waiting.BOUND;
     private static final Duration SHORT = Duration.ofMillis(200);
     private static final String NODE = "/locks/_double_barriers/race";

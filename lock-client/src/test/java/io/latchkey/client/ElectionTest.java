@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.latchkey.client.internal.election.QueueElection;
 import io.latchkey.client.testing.FaultProxy;
-import io.latchkey.client.testing.LogOfClass;
+import io.latchkey.client.testing.LogCapture;
 import io.latchkey.client.testing.Waiting;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -36,7 +36,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Candidates, terms, and what becomes of them. */
-class ElectionTest extends OnBench {
+class ElectionTest extends ClientTestBase {
     /** The request that makes an entry. */
     int makesEntry() {
         return FaultProxy.CREATE;
@@ -503,7 +503,7 @@ class ElectionTest extends OnBench {
                 Collections.singletonList(new ACL(mayNotAdd, ZooDefs.Ids.ANYONE_ID_UNSAFE)),
                 CreateMode.PERSISTENT);
         LeaderElection joined = bench.direct().election("captain");
-        try (LogOfClass log = new LogOfClass(QueueElection.class)) {
+        try (LogCapture log = new LogCapture(QueueElection.class)) {
             joined.join(new Diary(), ForkJoinPool.commonPool());
             Set<Throwable> failures = Collections.newSetFromMap(new IdentityHashMap<>());
             until("it has failed three times", () -> {

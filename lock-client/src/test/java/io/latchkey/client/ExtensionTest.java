@@ -11,7 +11,7 @@ import java.net.Socket;
 import org.junit.jupiter.api.Test;
 
 /** Apache ZooKeeper passes over the wish for our own requests, and the client does without. */
-class ExtensionTest extends OnBench {
+class ExtensionTest extends ClientTestBase {
     private static final int CONNECT_BYTES = 45;
     private static final int REPLY_BYTES = 37;
     private static final int PING_XID = -2;

@@ -4,7 +4,7 @@ import static io.latchkey.client.testing.Waiting.get;
 import static io.latchkey.client.testing.Waiting.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.latchkey.client.testing.RunningClass;
+import io.latchkey.client.testing.CurrentTestClass;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Queues, wake-ups and threads. */
-class FairnessTest extends OnBench {
+class FairnessTest extends ClientTestBase {
     private static final int TURNS = 100;
 
     /** What a waiter asks when it is granted: one listing, and one watch on its own entry. */
@@ -140,9 +140,11 @@ class FairnessTest extends OnBench {
         LockLease holder = lock.acquire();
         List<CompletableFuture<LockLease>> waiting = new ArrayList<>();
         queueUp(lock, TURNS, waiting); // until here, the client begins its own threads
-        int threadsBefore = RunningClass.threadsStarted();
+        int threadsBefore = CurrentTestClass.threadsStarted();
         queueUp(lock, 1_000, waiting);
-        assertThat(RunningClass.threadsStarted() - threadsBefore).as("threads").isLessThanOrEqualTo(4);
+        assertThat(CurrentTestClass.threadsStarted() - threadsBefore)
+                .as("threads")
+                .isLessThanOrEqualTo(4);
         for (int i = waiting.size() - 1; i >= TURNS; i--) {
             waiting.get(i).cancel(false); // the last first, for whom nobody waits
         }

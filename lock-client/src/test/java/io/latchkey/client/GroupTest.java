@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Members that come, change and go, and what others see of them. */
-class GroupTest extends OnBench {
+class GroupTest extends ClientTestBase {
 
     private static byte[] bytes(String text) {
         return text.getBytes(StandardCharsets.UTF_8);

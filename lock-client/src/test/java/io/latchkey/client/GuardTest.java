@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.latchkey.client.internal.session.ServerSession;
-import io.latchkey.client.testing.Bench;
+import io.latchkey.client.testing.ClientTestBed;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,14 +23,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Writes that the servers themselves refuse once the lock is gone. */
-class GuardTest extends OnBench {
+class GuardTest extends ClientTestBase {
     private ConfigClient config;
     private ZooKeeper stock;
 
     @BeforeEach
     void start() throws Exception {
         config = ConfigClient.connect(
-                bench.options(bench.server.address(), Bench.STEADY).build());
+                bench.options(bench.server.address(), ClientTestBed.STEADY).build());
         stock = bench.zooKeeper();
     }
 

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What handles, threads and options make of a hold: the client's own affair, whatever server it has. */
-class HandlesTest extends OnBench {
+class HandlesTest extends ClientTestBase {
     private static final Duration LONG = Duration.ofSeconds(4);
     private static final AcquireOptions FOREVER = AcquireOptions.waitForever();
 

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Holds that end by themselves, and holds that are asked back. */
-class HoldOptionsTest extends OnBench {
+class HoldOptionsTest extends ClientTestBase {
     private static final Duration LONG_ENOUGH_TO_ASK = Duration.ofSeconds(2);
     private static final Duration LONG = Duration.ofSeconds(4);
     private static final AcquireOptions FOREVER = AcquireOptions.waitForever();

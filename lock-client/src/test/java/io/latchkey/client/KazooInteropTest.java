@@ -4,7 +4,7 @@ import static io.latchkey.client.testing.Waiting.get;
 import static io.latchkey.client.testing.Waiting.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.latchkey.client.testing.LogOfClass;
+import io.latchkey.client.testing.LogCapture;
 import java.nio.charset.StandardCharsets;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -16,8 +16,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Who shares a queue with kazoo, which does not wait for others by itself, is told so once. */
-class KazooInteropTest extends OnBench {
-    private LogOfClass log;
+class KazooInteropTest extends ClientTestBase {
+    private LogCapture log;
     private ZooKeeper kazoo;
 
     /** Whether the servers also tell a client that holds the lock, and looks at nothing more. */
@@ -27,7 +27,7 @@ class KazooInteropTest extends OnBench {
 
     @BeforeEach
     void listen() throws Exception {
-        log = new LogOfClass(Class.forName("io.latchkey.client.internal.lock.LockQueues$KazooWarnings"));
+        log = new LogCapture(Class.forName("io.latchkey.client.internal.lock.LockQueues$KazooWarnings"));
         kazoo = bench.zooKeeper();
     }
 

@@ -5,7 +5,7 @@ import static io.latchkey.client.testing.Waiting.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.latchkey.client.testing.Bench;
+import io.latchkey.client.testing.ClientTestBed;
 import io.latchkey.client.testing.FaultProxy;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -14,7 +14,7 @@ import java.util.concurrent.locks.Lock;
 import org.junit.jupiter.api.Test;
 
 /** The {@link Lock} view, blocking release and timed attempts. */
-class LockViewTest extends OnBench {
+class LockViewTest extends ClientTestBase {
     private static final Duration INSTANT = Duration.ofNanos(1);
 
     @Test
@@ -45,8 +45,8 @@ class LockViewTest extends OnBench {
 
     @Test
     void the_wait_for_a_confirmation_is_bounded() throws Exception {
-        LockClient client =
-                bench.open(bench.options(bench.proxy.address(), Bench.STEADY).requestTimeout(Duration.ofMillis(300)));
+        LockClient client = bench.open(
+                bench.options(bench.proxy.address(), ClientTestBed.STEADY).requestTimeout(Duration.ofMillis(300)));
         LockLease lease = client.lock("door").throughOutages().acquire();
         client.lock("gate").throughOutages().asLock().lock();
         bench.proxy.blackhole();

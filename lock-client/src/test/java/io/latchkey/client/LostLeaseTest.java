@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a handle says and does once its lock may be in other hands. */
-class LostLeaseTest extends OnBench {
+class LostLeaseTest extends ClientTestBase {
     /** Of sessions that end by themselves, when the servers' clock and ours say so. */
     private static final Duration SHORT = Duration.ofSeconds(4);
 

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.latchkey.client.internal.session.ServerSession;
-import io.latchkey.client.testing.Bench;
+import io.latchkey.client.testing.ClientTestBed;
 import io.latchkey.client.testing.ShiftedClock;
 import io.latchkey.client.testing.Waiting;
 import java.time.Duration;
@@ -21,9 +21,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** How ownership ends without being given up, and that the holder is the first to know. */
-class LostOwnershipTest extends OnBench {
+class LostOwnershipTest extends ClientTestBase {
     /** A try that waits for more than its own time waits for its session, or for ever. */
-    private static final long TOO_LONG_MILLIS = Bench.STEADY.toMillis() / 2;
+    private static final long TOO_LONG_MILLIS = ClientTestBed.STEADY.toMillis() / 2;
 
     @Test
     @Tag("trap-08")
@@ -64,7 +64,7 @@ class LostOwnershipTest extends OnBench {
         assertThat(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun)).isLessThan(TOO_LONG_MILLIS);
         assertThat(lease.isValid() || other.isValid()).isFalse();
         assertThat(released).isNotDone();
-        clock.jump(Bench.STEADY);
+        clock.jump(ClientTestBed.STEADY);
         assertThat(get(released)).as("nobody knows").isFalse();
     }
 
@@ -83,7 +83,7 @@ class LostOwnershipTest extends OnBench {
                 .toCompletableFuture();
         until("two in the queue", () -> bench.queued("door") == 2);
         bench.proxy.blackhole();
-        clock.jump(Bench.STEADY.multipliedBy(5).dividedBy(6)); // no server lets a session expire so early
+        clock.jump(ClientTestBed.STEADY.multipliedBy(5).dividedBy(6)); // no server lets a session expire so early
         assertThat(lease.isValid()).isFalse();
         assertThat(take(losses)).isEqualTo(LossReason.SESSION_EXPIRED);
         assertThat(bench.queued("door"))

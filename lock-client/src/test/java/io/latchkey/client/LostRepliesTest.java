@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What is sent may have happened although nobody said so: traps of creating, withdrawing and releasing. */
-class LostRepliesTest extends OnBench {
+class LostRepliesTest extends ClientTestBase {
     private static final Duration LONG_ENOUGH_TO_ASK = Duration.ofSeconds(2);
 
     /** The request that makes an entry. */

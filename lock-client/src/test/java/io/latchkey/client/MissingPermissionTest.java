@@ -13,7 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** A client that may not make anything below {@code /locks}, and where the nodes between do not exist yet. */
-class MissingPermissionTest extends OnBench {
+class MissingPermissionTest extends ClientTestBase {
     @BeforeEach
     void forbid() throws Exception {
         ZooKeeper owner = bench.zooKeeper();

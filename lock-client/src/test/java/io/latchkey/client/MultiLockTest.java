@@ -5,7 +5,7 @@ import static io.latchkey.client.testing.Waiting.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.latchkey.client.testing.Bench;
+import io.latchkey.client.testing.ClientTestBed;
 import io.latchkey.client.testing.FaultProxy;
 import io.latchkey.client.testing.ShiftedClock;
 import io.latchkey.client.testing.Waiting;
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Several locks at once. */
-class MultiLockTest extends OnBench {
+class MultiLockTest extends ClientTestBase {
 
     /** The request that makes the entries. */
     int makesEntries() {
@@ -181,7 +181,7 @@ class MultiLockTest extends OnBench {
         long session = client.core.session().serverSession().id();
         MultiLease lease = client.all("a", "b").acquire();
         bench.proxy.blackhole();
-        clock.jump(Bench.STEADY);
+        clock.jump(ClientTestBed.STEADY);
         assertThat(get(lease.lost())).isEqualTo(LossReason.SESSION_EXPIRED);
         assertThat(lease.remaining()).isZero();
         bench.server.expire(session);

@@ -13,7 +13,7 @@ import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
 
 /** A thread that asks for what it has. Leases are no thread's, so it may also wait for another one to give it back. */
-class NestedWaitTest extends OnBench {
+class NestedWaitTest extends ClientTestBase {
     private <T> Future<T> begin(Callable<T> calls) {
         var thread = Executors.newSingleThreadExecutor();
         Future<T> result = thread.submit(calls);

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Readers, writers, and how one becomes the other. */
-class ReadWriteLockTest extends OnBench {
+class ReadWriteLockTest extends ClientTestBase {
 
     private CompletableFuture<LockLease> queueUp(DLock lock) throws Exception {
         int before = bench.queued("door");

@@ -1,7 +1,7 @@
 package io.latchkey.client;
 
+import io.latchkey.testing.api.ApiBaseline;
 import io.latchkey.testing.api.PublicApi;
-import io.latchkey.testing.api.Released;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class ReleasedApiTest {
     @Test
     void nothing_that_was_released_is_gone() {
-        Released.check(
+        ApiBaseline.check(
                 "lock-client",
                 PublicApi.of(
                         Path.of("target/classes"),

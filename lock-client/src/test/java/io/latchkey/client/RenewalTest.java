@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.latchkey.client.internal.session.ServerSession;
-import io.latchkey.client.testing.Bench;
+import io.latchkey.client.testing.ClientTestBed;
 import io.latchkey.client.testing.ShiftedClock;
 import java.time.Duration;
 import java.util.List;
@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What keeps a lock goes on exactly as long as somebody holds it, and when it fails that is told as a loss. */
-class RenewalTest extends OnBench {
+class RenewalTest extends ClientTestBase {
     private static final AcquireOptions FOREVER = AcquireOptions.waitForever();
 
     private final ShiftedClock clock = new ShiftedClock();
@@ -86,8 +86,8 @@ class RenewalTest extends OnBench {
 
         client.close();
         pings = bench.proxy.pings();
-        LockClient another =
-                bench.open(bench.options(bench.server.address(), Bench.STEADY).clock(clock));
+        LockClient another = bench.open(
+                bench.options(bench.server.address(), ClientTestBed.STEADY).clock(clock));
         pass(2, another, clock); // the one that is closed would have had to say so as well
         assertThat(bench.proxy.pings()).as("and then not even that").isEqualTo(pings);
     }

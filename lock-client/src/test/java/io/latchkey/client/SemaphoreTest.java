@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Permits: in order, never too many, never lost, and together with Curator's. */
-class SemaphoreTest extends OnBench {
+class SemaphoreTest extends ClientTestBase {
     private static final int MULTI = 14;
 
     private CuratorFramework curator;

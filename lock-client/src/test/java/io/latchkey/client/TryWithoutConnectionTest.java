@@ -9,7 +9,7 @@ import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Test;
 
 /** Who has no time to wait for a lock has none to wait for servers either. */
-class TryWithoutConnectionTest extends OnBench {
+class TryWithoutConnectionTest extends ClientTestBase {
     @Test
     void a_try_without_a_time_does_not_wait_as_long_as_requests_may() {
         LockClient client = bench.open(

@@ -6,9 +6,9 @@ import static io.latchkey.client.testing.Waiting.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.latchkey.client.internal.snapshot.SavedKey;
-import io.latchkey.client.internal.snapshot.SavedView;
-import io.latchkey.client.testing.LogOfClass;
+import io.latchkey.client.internal.snapshot.ConfigSnapshotFile;
+import io.latchkey.client.internal.snapshot.SnapshotEntry;
+import io.latchkey.client.testing.LogCapture;
 import io.latchkey.client.testing.Ports;
 import io.latchkey.client.testing.StockServer;
 import io.latchkey.client.testing.Waiting;
@@ -37,12 +37,13 @@ class WithoutServerTest {
     /** The keys in the snapshot of {@code orders}, with their values. */
     private Map<String, String> kept() {
         try {
-            SavedView.Contents contents = new SavedView(dir.resolve("snapshots"), "/config/orders").read();
+            ConfigSnapshotFile.Contents contents =
+                    new ConfigSnapshotFile(dir.resolve("snapshots"), "/config/orders").read();
             return contents == null
                     ? Map.of()
                     : contents.keys().stream()
                             .collect(Collectors.toMap(
-                                    SavedKey::name, key -> new String(key.value(), StandardCharsets.UTF_8)));
+                                    SnapshotEntry::name, key -> new String(key.value(), StandardCharsets.UTF_8)));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -95,7 +96,7 @@ class WithoutServerTest {
     void a_failover_file_counts_more_than_the_servers(@TempDir Path data) throws Exception {
         Path file = Files.writeString(dir.resolve("failover.properties"), "orders/max=5\norders/new=x\n");
         try (StockServer server = new StockServer(data, 2000);
-                LogOfClass log = new LogOfClass(Class.forName("io.latchkey.client.internal.config.MirrorView"));
+                LogCapture log = new LogCapture(Class.forName("io.latchkey.client.internal.config.DefaultConfigView"));
                 ConfigClient client = ConfigClient.connect(
                         options(server.address()).failoverFile(file).build())) {
             get(client.publish("orders/max", "1"));
@@ -121,7 +122,7 @@ class WithoutServerTest {
     void a_directory_that_cannot_be_written_harms_nobody(@TempDir Path data) throws Exception {
         Path file = Files.writeString(dir.resolve("snapshots"), "no directory");
         try (StockServer server = new StockServer(data, 2000);
-                LogOfClass log = new LogOfClass(Class.forName("io.latchkey.client.internal.config.SnapshotKeeper"));
+                LogCapture log = new LogCapture(Class.forName("io.latchkey.client.internal.config.SnapshotPersister"));
                 ConfigClient client =
                         ConfigClient.connect(options(server.address()).build())) {
             get(client.publish("orders/max", "1"));

@@ -1,12 +1,12 @@
 package io.latchkey.bench.micro;
 
-import io.latchkey.server.audit.AuditRule;
 import io.latchkey.server.audit.AuditTrail;
+import io.latchkey.server.audit.AuditWriteRule;
 import io.latchkey.server.config.HistoryLimits;
 import io.latchkey.server.config.RevisionRule;
 import io.latchkey.server.replica.QuotaRule;
-import io.latchkey.server.security.authz.AccessTree;
-import io.latchkey.server.security.authz.ClientRights;
+import io.latchkey.server.security.authz.AccessStore;
+import io.latchkey.server.security.authz.ClientPortAuthorizer;
 import io.latchkey.server.security.authz.Identity;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.Caller;
@@ -41,10 +41,10 @@ public class JudgementBenchmark extends MicroBenchmark {
     public Who who = Who.ANYBODY;
 
     private final Preparer preparer = new Preparer(List.of(
-            new ClientRights(),
+            new ClientPortAuthorizer(),
             new QuotaRule(true),
             new RevisionRule(HistoryLimits.DEFAULT),
-            new AuditRule(AuditTrail.KEPT)));
+            new AuditWriteRule(AuditTrail.KEPT)));
     private final Submission[] writes = new Submission[CLIENTS];
     private DataTree tree = DataTree.empty();
     private int next;
@@ -55,21 +55,21 @@ public class JudgementBenchmark extends MicroBenchmark {
         create("/bench", "");
         String rules = "{\"rules\": [\"read config:\", \"read path:/\", \"write path:/bench\"]}";
         if (who != Who.ANYBODY) {
-            create(AccessTree.ROOT, "");
+            create(AccessStore.ROOT, "");
             for (String kind : List.of("users", "roles")) {
-                create(AccessTree.ROOT + "/" + kind, "");
+                create(AccessStore.ROOT + "/" + kind, "");
             }
-            create(AccessTree.ROOT + "/roles/writer", rules);
-            create(AccessTree.ROOT + "/roles/anonymous", who == Who.USER ? "{\"rules\": []}" : rules);
+            create(AccessStore.ROOT + "/roles/writer", rules);
+            create(AccessStore.ROOT + "/roles/anonymous", who == Who.USER ? "{\"rules\": []}" : rules);
         }
         for (int i = 0; i < CLIENTS; i++) {
             create("/bench/" + i, "");
             Caller caller = new Caller(List.of(new Id("ip", "127.0.0.1")), false);
             if (who != Who.ANYBODY) {
-                create(AccessTree.ROOT + "/users/user-" + i, "{\"password\": \"hash\", \"roles\": [\"writer\"]}");
+                create(AccessStore.ROOT + "/users/user-" + i, "{\"password\": \"hash\", \"roles\": [\"writer\"]}");
             }
             if (who == Who.USER) {
-                caller = ClientRights.signedIn(caller, Identity.user("user-" + i));
+                caller = ClientPortAuthorizer.signedIn(caller, Identity.user("user-" + i));
             }
             writes[i] = new Submission(0, 0, caller, null, new Request.SetData("/bench/" + i, new byte[100], -1));
         }

@@ -3,9 +3,9 @@ package io.latchkey.cli.access;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.latchkey.cli.support.AdministratingCommand;
+import io.latchkey.cli.support.AdminCommand;
 import io.latchkey.cli.support.ApiClient;
-import io.latchkey.cli.support.CliFailure;
+import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.ClientCommand.CommandGroup;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.KeyName;
@@ -54,7 +54,7 @@ public final class AccessCommand extends CommandGroup {
                 "Exit codes: 0 allowed, 8 denied, 1 failure, 2 usage error, 3 user or token not found, 5 no server"
                         + " reachable."
             })
-    static final class Explain extends AdministratingCommand {
+    static final class Explain extends AdminCommand {
         @Parameters(index = "0", paramLabel = "WHO", description = "User name or access token ID.")
         private String who = "";
 
@@ -79,11 +79,11 @@ public final class AccessCommand extends CommandGroup {
                             (allowed ? "yes: " : "no: ")
                                     + decision.path("because").asText())
                     .with(allowed ? ExitCode.OK : ExitCode.NOT_ALLOWED);
-            ClientPort port = allowed || asJson() ? null : ClientPort.of(ask(ROLES));
+            AnonymousAccessPolicy port = allowed || asJson() ? null : AnonymousAccessPolicy.of(ask(ROLES));
             return port == null || !port.isOpen()
                     ? answer
                     : answer.noting("this applies to HTTP; on the client port, unauthenticated clients can also "
-                            + ClientPort.inWords(port.rules()) + "; see 'latchkey access status'");
+                            + AnonymousAccessPolicy.inWords(port.rules()) + "; see 'latchkey access status'");
         }
     }
 
@@ -102,7 +102,7 @@ public final class AccessCommand extends CommandGroup {
         @Override
         protected Answer answer() throws InterruptedException {
             boolean users = hasUsers();
-            ClientPort port = port();
+            AnonymousAccessPolicy port = port();
             NamelessClients clients = clients();
             ObjectNode json = clients.addTo(port.json().put("users", users));
             if (!users) {
@@ -116,7 +116,7 @@ public final class AccessCommand extends CommandGroup {
             lines.add(
                     0,
                     Table.printable("the client port is open: unauthenticated clients can "
-                            + ClientPort.inWords(port.rules())));
+                            + AnonymousAccessPolicy.inWords(port.rules())));
             Answer open = noting(clients, new Answer(json, lines)).with(ExitCode.NOT_ALLOWED);
             return asJson()
                     ? open
@@ -143,9 +143,9 @@ public final class AccessCommand extends CommandGroup {
         @Override
         protected Answer answer() throws InterruptedException {
             if (!hasUsers()) {
-                throw new CliFailure(NO_USERS);
+                throw new CliException(NO_USERS);
             }
-            ClientPort port = port();
+            AnonymousAccessPolicy port = port();
             NamelessClients clients = clients();
             if (!asJson()) { // before the question
                 clients.lines().forEach(out()::println);
@@ -160,29 +160,29 @@ public final class AccessCommand extends CommandGroup {
                                 + " connected clients will be denied; they keep their locks until their sessions end.");
                 shut(port);
             }
-            ClientPort now = change ? new ClientPort(List.of(), port.rules()) : port;
+            AnonymousAccessPolicy now = change ? new AnonymousAccessPolicy(List.of(), port.rules()) : port;
             return new Answer(clients.addTo(now.json().put("changed", change)), outcome(port, change));
         }
 
-        private static String outcome(ClientPort port, boolean changed) {
+        private static String outcome(AnonymousAccessPolicy port, boolean changed) {
             if (changed) {
                 return "the client port now requires authentication; undo with: latchkey access open";
             }
             return port.isOpen()
-                    ? "nothing was changed: unauthenticated clients can " + ClientPort.inWords(port.rules())
+                    ? "nothing was changed: unauthenticated clients can " + AnonymousAccessPolicy.inWords(port.rules())
                     : "the client port already requires authentication";
         }
 
         /** First keeps the rules: if only this step is done, the port is as it was. */
-        private void shut(ClientPort port) throws InterruptedException {
+        private void shut(AnonymousAccessPolicy port) throws InterruptedException {
             try {
-                put(ClientPort.KEPT, port.rules());
-            } catch (CliFailure e) {
+                put(AnonymousAccessPolicy.KEPT, port.rules());
+            } catch (CliException e) {
                 throw refused("the client port is still open, because its current rules could not be saved", e);
             }
             try {
                 put(Role.ANONYMOUS, List.of());
-            } catch (CliFailure e) {
+            } catch (CliException e) {
                 throw refused("the client port may still be open", e);
             }
         }
@@ -202,56 +202,56 @@ public final class AccessCommand extends CommandGroup {
 
         @Override
         protected Answer answer() throws InterruptedException {
-            ClientPort port = port();
+            AnonymousAccessPolicy port = port();
             if (port.isOpen()) {
                 return told(
                         port,
                         false,
                         "the client port is already open: unauthenticated clients can "
-                                + ClientPort.inWords(port.rules()));
+                                + AnonymousAccessPolicy.inWords(port.rules()));
             }
             List<String> rules = port.kept();
             if (rules == null) {
-                throw new CliFailure(
+                throw new CliException(
                         ExitCode.NOT_FOUND,
                         "no saved permissions found, because the port was not closed with 'latchkey access close'; grant"
                                 + " specific permissions with: latchkey roles set " + Role.ANONYMOUS
                                 + " \"read config:\", or all with: latchkey roles remove " + Role.ANONYMOUS);
             }
-            String allowed = "unauthenticated clients can " + ClientPort.inWords(rules);
+            String allowed = "unauthenticated clients can " + AnonymousAccessPolicy.inWords(rules);
             if (confirmation.dryRun()) {
                 return told(port, false, "nothing was changed; after 'latchkey access open', " + allowed);
             }
             confirmation.require(this, "open the client port? Afterwards, " + allowed + ".");
             open(rules);
-            return told(new ClientPort(rules, null), true, "the client port is open: " + allowed);
+            return told(new AnonymousAccessPolicy(rules, null), true, "the client port is open: " + allowed);
         }
 
-        private static Answer told(ClientPort port, boolean changed, String text) {
+        private static Answer told(AnonymousAccessPolicy port, boolean changed, String text) {
             return new Answer(port.json().put("changed", changed), text);
         }
 
         /** First opens the port: if only this step is done, it is as before, and the kept rules do no harm. */
         private void open(List<String> rules) throws InterruptedException {
             try {
-                if (ClientPort.areThoseOfTheStart(rules)) {
+                if (AnonymousAccessPolicy.areThoseOfTheStart(rules)) {
                     remove(Role.ANONYMOUS); // as if nobody had ever changed it
                 } else {
                     put(Role.ANONYMOUS, rules);
                 }
-            } catch (CliFailure e) {
+            } catch (CliException e) {
                 throw refused("the client port may still require authentication", e);
             }
             try {
-                remove(ClientPort.KEPT);
-            } catch (CliFailure e) {
-                say("NOTE: cannot remove the unused role " + ClientPort.KEPT + ": " + e.getMessage());
+                remove(AnonymousAccessPolicy.KEPT);
+            } catch (CliException e) {
+                say("NOTE: cannot remove the unused role " + AnonymousAccessPolicy.KEPT + ": " + e.getMessage());
             }
         }
     }
 
     /** Shared by the commands that show, shut and open the client port for those who have not signed in. */
-    private abstract static class ClientPortCommand extends AdministratingCommand {
+    private abstract static class ClientPortCommand extends AdminCommand {
         static final String NO_USERS =
                 "authentication is disabled on all ports because no users exist; create the first with: latchkey"
                         + " users add NAME --role admin";
@@ -262,27 +262,27 @@ public final class AccessCommand extends CommandGroup {
             return ask("/access/me").path(SIGN_IN_REQUIRED).asBoolean();
         }
 
-        final ClientPort port() throws InterruptedException {
-            return ClientPort.of(ask(ROLES));
+        final AnonymousAccessPolicy port() throws InterruptedException {
+            return AnonymousAccessPolicy.of(ask(ROLES));
         }
 
         /** Asks each server that was named; one that does not answer is told, and counts as not asked. */
         final NamelessClients clients() throws InterruptedException {
             NamelessClients clients = new NamelessClients();
-            CliFailure trouble = null;
+            CliException trouble = null;
             boolean any = false;
             for (URI node : api().nodes()) {
                 try {
                     JsonNode cluster = ask(node, "/cluster");
                     clients.add(cluster, ask(node, "/sessions"));
                     any = true;
-                } catch (CliFailure e) {
+                } catch (CliException e) {
                     trouble = e;
                     say(String.valueOf(e.getMessage()));
                 }
             }
             if (!any && trouble != null) {
-                throw new CliFailure(trouble.exitCode(), "cannot list the connected clients of any server");
+                throw new CliException(trouble.exitCode(), "cannot list the connected clients of any server");
             }
             return clients;
         }
@@ -302,8 +302,8 @@ public final class AccessCommand extends CommandGroup {
         }
 
         /** Why a step was refused, with what was reached and what is missing. */
-        static CliFailure refused(String state, CliFailure why) {
-            return new CliFailure(
+        static CliException refused(String state, CliException why) {
+            return new CliException(
                     why.exitCode(),
                     state + ": " + why.getMessage()
                             + (why.exitCode() == ExitCode.FAILED

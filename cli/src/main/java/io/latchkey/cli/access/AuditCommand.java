@@ -1,8 +1,8 @@
 package io.latchkey.cli.access;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.latchkey.cli.support.AdministratingCommand;
-import io.latchkey.cli.support.DurationText;
+import io.latchkey.cli.support.AdminCommand;
+import io.latchkey.cli.support.DurationConverter;
 import io.latchkey.cli.support.KeyName;
 import io.latchkey.cli.support.Table;
 import io.latchkey.server.audit.AuditRecord;
@@ -30,7 +30,7 @@ import picocli.CommandLine.TypeConversionException;
             "SOURCE is http, client port or server. CLIENT identifies the endpoint or library; text in"
                     + " parentheses is reported by the client and is not verified."
         })
-public final class AuditCommand extends AdministratingCommand {
+public final class AuditCommand extends AdminCommand {
     private static final int LIMIT_MAX = 10_000;
 
     private static final String HOW = " Accepts an age (2d) or a local time ('2026-11-27 18:30' or 2026-11-27).";
@@ -118,7 +118,7 @@ public final class AuditCommand extends AdministratingCommand {
     /** @param end whether a day without a time means its end */
     private long ms(String text, long now, boolean end) {
         try {
-            return Math.max(0, now - new DurationText().convert(text).toMillis());
+            return Math.max(0, now - new DurationConverter().convert(text).toMillis());
         } catch (TypeConversionException e) {
             // no duration: then it is a time
         }

@@ -1,17 +1,17 @@
 package io.latchkey.cli.access;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.latchkey.cli.support.AdministratingCommand;
+import io.latchkey.cli.support.AccessDeniedException;
+import io.latchkey.cli.support.AdminCommand;
 import io.latchkey.cli.support.ApiClient;
-import io.latchkey.cli.support.CliFailure;
+import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.ClientCommand;
-import io.latchkey.cli.support.DurationText;
+import io.latchkey.cli.support.CredentialOptions.SignInProof;
+import io.latchkey.cli.support.DurationConverter;
 import io.latchkey.cli.support.ExitCode;
-import io.latchkey.cli.support.KeptLogins;
 import io.latchkey.cli.support.KeyName;
-import io.latchkey.cli.support.NotAllowed;
-import io.latchkey.cli.support.SignInOptions.SignInProof;
 import io.latchkey.cli.support.Table;
+import io.latchkey.cli.support.TokenStore;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -40,7 +40,7 @@ public final class LoginCommand extends ClientCommand {
     @Option(
             names = "--expires",
             paramLabel = "TIME",
-            converter = DurationText.class,
+            converter = DurationConverter.class,
             defaultValue = "7d",
             description = "Lifetime of the login. Default: ${DEFAULT-VALUE}.")
     private Duration expires = Duration.ofDays(7);
@@ -48,24 +48,24 @@ public final class LoginCommand extends ClientCommand {
     @Override
     protected int run() throws InterruptedException {
         List<URI> nodes = api.nodes();
-        KeptLogins logins = api.signIn().logins();
+        TokenStore logins = api.signIn().logins();
         Path place = logins.place();
         SignInProof proof = api.signIn().byPassword("User name for " + nodes.get(0));
         ApiClient client = api.client(proof);
         JsonNode me = client.get("/access/me");
         if (!me.path("signInRequired").asBoolean()) {
-            throw new CliFailure(
+            throw new CliException(
                     ExitCode.CONFLICT,
                     "authentication is disabled on " + nodes.get(0)
                             + " because no users exist; create the first with: latchkey users add NAME --role admin");
         }
         JsonNode made = makeToken(client, me.path("roles"));
-        KeptLogins.Login before = logins.of(nodes.get(0));
+        TokenStore.Login before = logins.of(nodes.get(0));
         Path authority = api.authority(nodes);
         String user = String.valueOf(proof.user());
         logins.keep(
                 nodes,
-                new KeptLogins.Login(
+                new TokenStore.Login(
                         user,
                         made.path("id").asText(),
                         made.path("token").asText(),
@@ -83,9 +83,9 @@ public final class LoginCommand extends ClientCommand {
         Map<String, Object> body = TokensCommand.CreateToken.body("login", roles, expires);
         body.put("personal", true);
         try {
-            return client.sendJson("POST", AdministratingCommand.TOKENS, body);
-        } catch (NotAllowed.SignInRequired e) {
-            throw new CliFailure(e.exitCode(), e.detail());
+            return client.sendJson("POST", AdminCommand.TOKENS, body);
+        } catch (AccessDeniedException.SignInRequired e) {
+            throw new CliException(e.exitCode(), e.detail());
         }
     }
 
@@ -99,9 +99,9 @@ public final class LoginCommand extends ClientCommand {
 
         @Override
         protected int run() throws InterruptedException {
-            KeptLogins logins = api.signIn().logins();
+            TokenStore logins = api.signIn().logins();
             for (URI node : api.nodes()) {
-                KeptLogins.Login login = logins.of(node);
+                TokenStore.Login login = logins.of(node);
                 if (login == null) {
                     out().println("you are not signed in to " + node);
                     continue;
@@ -116,10 +116,10 @@ public final class LoginCommand extends ClientCommand {
         /** Revokes a token. If it is not valid any more, that is good too. */
         static void revoke(ApiClient client, String id) throws InterruptedException {
             try {
-                client.send("DELETE", AdministratingCommand.TOKENS + "/" + KeyName.encode(id), Map.of(), null);
-            } catch (NotAllowed.SignInRequired e) {
+                client.send("DELETE", AdminCommand.TOKENS + "/" + KeyName.encode(id), Map.of(), null);
+            } catch (AccessDeniedException.SignInRequired e) {
                 return; // it has expired, or somebody else has revoked it
-            } catch (CliFailure e) {
+            } catch (CliException e) {
                 if (e.exitCode() != ExitCode.NOT_FOUND) {
                     throw e;
                 }

@@ -1,7 +1,7 @@
 package io.latchkey.cli.access;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.latchkey.cli.support.AdministratingCommand;
+import io.latchkey.cli.support.AdminCommand;
 import io.latchkey.cli.support.ClientCommand.CommandGroup;
 import io.latchkey.cli.support.KeyName;
 import io.latchkey.cli.support.Table;
@@ -33,7 +33,7 @@ public final class RolesCommand extends CommandGroup {
             description =
                     "List roles and their rules.%nUsers who are not administrators see only the roles visible to them.",
             footer = {"  latchkey roles list", "  latchkey roles list -o json"})
-    static final class ListRoles extends AdministratingCommand {
+    static final class ListRoles extends AdminCommand {
         @Override
         protected Answer answer() throws InterruptedException {
             JsonNode answer = ask(ROLES);
@@ -55,7 +55,7 @@ public final class RolesCommand extends CommandGroup {
                 "  latchkey roles set app \"write path:/app\"",
                 "  latchkey roles set anonymous --no-rules  deny everything to unauthenticated clients"
             })
-    static final class SetRole extends AdministratingCommand {
+    static final class SetRole extends AdminCommand {
         @Parameters(index = "0", paramLabel = "NAME", description = "Role name.")
         private String name = "";
 
@@ -83,7 +83,7 @@ public final class RolesCommand extends CommandGroup {
             name = "remove",
             description = "Delete a role that is not assigned to any user or token.",
             footer = "  latchkey roles remove orders-team")
-    static final class RemoveRole extends AdministratingCommand {
+    static final class RemoveRole extends AdminCommand {
         @Parameters(paramLabel = "NAME", description = "Role name.")
         private String name = "";
 

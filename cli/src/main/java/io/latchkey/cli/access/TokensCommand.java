@@ -1,10 +1,10 @@
 package io.latchkey.cli.access;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.latchkey.cli.support.AdministratingCommand;
-import io.latchkey.cli.support.CliFailure;
+import io.latchkey.cli.support.AdminCommand;
+import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.ClientCommand.CommandGroup;
-import io.latchkey.cli.support.DurationText;
+import io.latchkey.cli.support.DurationConverter;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.KeyName;
 import io.latchkey.cli.support.Table;
@@ -45,7 +45,7 @@ public final class TokensCommand extends CommandGroup {
                 "  latchkey tokens create old-device --role viewer --expires never",
                 "  latchkey tokens create shop --role service --apollo"
             })
-    static final class CreateToken extends AdministratingCommand {
+    static final class CreateToken extends AdminCommand {
         @Parameters(paramLabel = "NAME", description = "Name that identifies the token in listings.")
         private String name = "";
 
@@ -82,7 +82,7 @@ public final class TokensCommand extends CommandGroup {
 
             @Override
             public Duration convert(String text) {
-                return text.strip().equals("never") ? NEVER : new DurationText().convert(text);
+                return text.strip().equals("never") ? NEVER : new DurationConverter().convert(text);
             }
         }
 
@@ -112,7 +112,7 @@ public final class TokensCommand extends CommandGroup {
             Map<String, Object> body = new TreeMap<>(Map.of("name", name, "roles", roles));
             if (expires != null) {
                 if (expires.isZero()) {
-                    throw new CliFailure(ExitCode.USAGE, "--expires must be greater than zero");
+                    throw new CliException(ExitCode.USAGE, "--expires must be greater than zero");
                 }
                 body.put("expiresInMs", expires.toMillis());
             }
@@ -130,14 +130,14 @@ public final class TokensCommand extends CommandGroup {
                 "  latchkey tokens list --without-end --unused 90d --maker-gone",
                 "  latchkey tokens list -o json"
             })
-    static final class ListTokens extends AdministratingCommand {
+    static final class ListTokens extends AdminCommand {
         @Option(names = "--without-end", description = "Show tokens that never expire.")
         private boolean withoutEnd;
 
         @Option(
                 names = "--unused",
                 paramLabel = "TIME",
-                converter = DurationText.class,
+                converter = DurationConverter.class,
                 description = "Show tokens that have not been used for this long, such as 90d.")
         private @Nullable Duration unused;
 
@@ -191,7 +191,7 @@ public final class TokensCommand extends CommandGroup {
             name = "revoke",
             description = "Revoke access tokens immediately on all servers.",
             footer = {"  latchkey tokens list", "  latchkey tokens revoke k3v9x2ab"})
-    static final class RevokeToken extends AdministratingCommand {
+    static final class RevokeToken extends AdminCommand {
         @Parameters(
                 paramLabel = "ID",
                 arity = "1..*",
@@ -201,7 +201,7 @@ public final class TokensCommand extends CommandGroup {
         @Override
         protected Answer answer() throws InterruptedException {
             if (ids.stream().anyMatch(id -> id.startsWith("lk_"))) {
-                throw new CliFailure(
+                throw new CliException(
                         ExitCode.USAGE,
                         "nothing was revoked: pass the token ID from 'latchkey tokens list', not the secret. Other users of"
                                 + " this machine can see command arguments");

@@ -2,14 +2,14 @@ package io.latchkey.cli.access;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import io.latchkey.cli.support.AdministratingCommand;
-import io.latchkey.cli.support.CliFailure;
+import io.latchkey.cli.support.AdminCommand;
+import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.ClientCommand.CommandGroup;
+import io.latchkey.cli.support.CredentialOptions;
+import io.latchkey.cli.support.CredentialOptions.SecretFile;
+import io.latchkey.cli.support.CredentialOptions.Terminal;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.KeyName;
-import io.latchkey.cli.support.SignInOptions;
-import io.latchkey.cli.support.SignInOptions.SecretFile;
-import io.latchkey.cli.support.SignInOptions.Terminal;
 import io.latchkey.cli.support.Table;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -64,9 +64,9 @@ public final class UsersCommand extends CommandGroup {
     }
 
     /** Tells a user's new password apart from the caller's own. */
-    private abstract static class OfUsers extends AdministratingCommand {
+    private abstract static class OfUsers extends AdminCommand {
         OfUsers() {
-            super(new ApiOptions(new SignInOptions.ForOthers()));
+            super(new ApiOptions(new CredentialOptions.ForOthers()));
         }
     }
 
@@ -113,9 +113,9 @@ public final class UsersCommand extends CommandGroup {
             if (withoutPassword && before.path("users").isEmpty()) {
                 throw misused("the first user must have a password, in order to create other users");
             }
-            ClientPort port = ClientPort.of(ask(ROLES));
+            AnonymousAccessPolicy port = AnonymousAccessPolicy.of(ask(ROLES));
             if (!named(name, before).isMissingNode()) {
-                throw new CliFailure(
+                throw new CliException(
                         ExitCode.CONFLICT,
                         "user " + name + " already exists; to change it, run: latchkey users set " + name);
             }
@@ -256,7 +256,7 @@ public final class UsersCommand extends CommandGroup {
             }
             JsonNode before = named(name, ask(USERS));
             if (before.isMissingNode()) {
-                throw new CliFailure(
+                throw new CliException(
                         ExitCode.NOT_FOUND,
                         "user " + name
                                 + " not found; see 'latchkey users list', or create it with 'latchkey users add'");

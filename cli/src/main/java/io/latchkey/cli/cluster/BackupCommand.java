@@ -1,16 +1,16 @@
 package io.latchkey.cli.cluster;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.latchkey.cli.support.AdministratingCommand.AdminKeyOption;
+import io.latchkey.cli.support.AdminCommand.AdminKeyOption;
 import io.latchkey.cli.support.ApiClient;
-import io.latchkey.cli.support.CliFailure;
+import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.PrintingCommand;
 import io.latchkey.server.backup.Backup;
-import io.latchkey.server.backup.DataSet;
-import io.latchkey.server.settings.FileTrouble;
-import io.latchkey.zab.platform.BusyFiles;
-import io.latchkey.zab.platform.Rights;
+import io.latchkey.server.backup.OfflineServerData;
+import io.latchkey.server.settings.IoErrorMessages;
+import io.latchkey.zab.platform.FilePermissions;
+import io.latchkey.zab.platform.RetryingFileOps;
 import io.latchkey.zab.tree.DataTree;
 import java.io.BufferedOutputStream;
 import java.io.FileDescriptor;
@@ -120,7 +120,7 @@ public final class BackupCommand extends PrintingCommand {
             return;
         }
         try (OutputStream out = new BufferedOutputStream(opener.open())) {
-            Backup.write(DataSet.read(dataDir, logDir).last(this::say), out);
+            Backup.write(OfflineServerData.read(dataDir, logDir).last(this::say), out);
         }
     }
 
@@ -214,12 +214,12 @@ public final class BackupCommand extends PrintingCommand {
         /** Makes an empty file to write to. */
         Path begin() throws IOException {
             try {
-                BusyFiles.delete(unfinished);
+                RetryingFileOps.delete(unfinished);
                 return Files.createFile(
-                        unfinished, Rights.of(file, "rw-------")); // its rights are set before it has content
+                        unfinished, FilePermissions.of(file, "rw-------")); // its rights are set before it has content
             } catch (FileSystemException e) { // often without a word but the file's name
                 String why =
-                        e instanceof NoSuchFileException ? "the file system does not allow it" : FileTrouble.why(e);
+                        e instanceof NoSuchFileException ? "the file system does not allow it" : IoErrorMessages.why(e);
                 throw new IOException("cannot create a file in " + folder() + ": " + why, e);
             }
         }
@@ -230,13 +230,13 @@ public final class BackupCommand extends PrintingCommand {
             try (FileChannel channel = FileChannel.open(unfinished, StandardOpenOption.WRITE)) {
                 channel.force(true);
             }
-            BusyFiles.move(unfinished, file);
+            RetryingFileOps.move(unfinished, file);
             return tree;
         }
 
         void abandon() {
             try {
-                BusyFiles.delete(unfinished);
+                RetryingFileOps.delete(unfinished);
             } catch (IOException e) {
                 // the next backup deletes it
             }
@@ -257,7 +257,7 @@ public final class BackupCommand extends PrintingCommand {
             }
             List<Path> old = all.subList(0, Math.max(0, all.size() - newest));
             for (Path path : old) {
-                BusyFiles.delete(path);
+                RetryingFileOps.delete(path);
             }
             return old;
         }
@@ -319,7 +319,7 @@ public final class BackupCommand extends PrintingCommand {
         private void throwIfNotWritten() {
             IOException e = trouble.get();
             if (e != null) {
-                throw new CliFailure("cannot write " + file + ": " + e.getMessage());
+                throw new CliException("cannot write " + file + ": " + e.getMessage());
             }
         }
 

@@ -1,10 +1,10 @@
 package io.latchkey.cli.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.latchkey.cli.support.AdministratingCommand;
+import io.latchkey.cli.support.AdminCommand;
 import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.ApiCommand;
-import io.latchkey.cli.support.CliFailure;
+import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.ExitCode;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +26,7 @@ public final class LeaderCommand extends ApiCommand {
     protected Answer answer() throws InterruptedException {
         JsonNode answer = client().get("/cluster");
         if (!asJson() && answer.path("leader").asInt(-1) < 0) {
-            throw new CliFailure(ExitCode.UNAVAILABLE, "the cluster currently has no leader");
+            throw new CliException(ExitCode.UNAVAILABLE, "the cluster currently has no leader");
         }
         return leading(ApiClient.object()
                 .put("leader", answer.path("leader").asInt())
@@ -50,7 +50,7 @@ public final class LeaderCommand extends ApiCommand {
                 "  latchkey leader transfer             to the most up-to-date follower",
                 "  latchkey leader transfer --to 2"
             })
-    static final class Transfer extends AdministratingCommand {
+    static final class Transfer extends AdminCommand {
         @Option(
                 names = "--to",
                 paramLabel = "ID",

@@ -2,13 +2,13 @@ package io.latchkey.cli.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.latchkey.cli.support.AdministratingCommand;
+import io.latchkey.cli.support.AdminCommand;
 import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.ApiCommand;
-import io.latchkey.cli.support.CliFailure;
+import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.Table;
-import io.latchkey.server.membership.ServerEntry;
+import io.latchkey.server.membership.MemberSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -110,7 +110,7 @@ public final class MembersCommand extends ApiCommand {
                 "  latchkey members remove 2",
                 "  latchkey members remove 4 5 --api localhost:8081      send the request to a remaining member"
             })
-    static final class RemoveMembers extends AdministratingCommand {
+    static final class RemoveMembers extends AdminCommand {
         @Parameters(paramLabel = "ID", arity = "1..*", description = "Server ID.")
         private List<Integer> ids = List.of();
 
@@ -135,7 +135,8 @@ public final class MembersCommand extends ApiCommand {
                     .collect(Collectors.toCollection(TreeSet::new));
             for (int id : ids) {
                 if (!members.contains(id)) {
-                    throw new CliFailure("server " + id + " is not a member; nothing was changed. Members: " + members);
+                    throw new CliException(
+                            "server " + id + " is not a member; nothing was changed. Members: " + members);
                 }
             }
         }
@@ -167,7 +168,7 @@ public final class MembersCommand extends ApiCommand {
     }
 
     /** Adds servers, or replaces all. */
-    private abstract static class MembersChange extends AdministratingCommand {
+    private abstract static class MembersChange extends AdminCommand {
         private static final Pattern SERVER = Pattern.compile("(\\d{1,3})=(.+)");
 
         /**
@@ -188,7 +189,7 @@ public final class MembersCommand extends ApiCommand {
                 throw wrong(text, "a server must have the form ID=HOST:PORT, such as 4=d.example:2888");
             }
             try {
-                ServerEntry entry = ServerEntry.parse(server.group(2));
+                MemberSpec entry = MemberSpec.parse(server.group(2));
                 return ApiClient.object()
                         .put("serverId", Integer.parseInt(server.group(1)))
                         .put("address", entry.peers() + ":" + entry.address().electionPort())
@@ -200,8 +201,8 @@ public final class MembersCommand extends ApiCommand {
             }
         }
 
-        private static CliFailure wrong(String text, String why) {
-            return new CliFailure(ExitCode.USAGE, "'" + text + "': " + why);
+        private static CliException wrong(String text, String why) {
+            return new CliException(ExitCode.USAGE, "'" + text + "': " + why);
         }
     }
 }

@@ -1,7 +1,7 @@
 package io.latchkey.cli.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.latchkey.cli.support.AdministratingCommand;
+import io.latchkey.cli.support.AdminCommand;
 import io.latchkey.cli.support.ApiCommand;
 import io.latchkey.cli.support.Table;
 import java.util.ArrayList;
@@ -101,7 +101,7 @@ public final class MemoryCommand extends ApiCommand {
                 "  latchkey memory free --dry-run               show how much would be freed",
                 "  latchkey memory free orders --old-versions   keep only the current values of one namespace"
             })
-    static final class Free extends AdministratingCommand {
+    static final class Free extends AdminCommand {
         @Parameters(
                 paramLabel = "NAMESPACE",
                 arity = "0..1",

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.ApiCommand;
-import io.latchkey.cli.support.CliFailure;
+import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.Table;
 import java.net.URI;
@@ -48,7 +48,7 @@ public final class StatusCommand extends ApiCommand {
             if (api().client(List.of(node)).get("/cluster") instanceof ObjectNode status) {
                 answer.setAll(status);
             }
-        } catch (CliFailure e) {
+        } catch (CliException e) {
             String trouble = e.exitCode() == ExitCode.NOT_FOUND // but every server has a status
                     ? "no Latchkey API found at " + node + "; use --api http://HOST:PORT without a path"
                     : String.valueOf(e.getMessage());

@@ -36,7 +36,7 @@ public record ChangePlan(KeyName to, List<Step> steps, int unchanged) {
      * @param value null to delete it
      * @param present what it has now; null for none
      */
-    public record Step(Kind kind, String key, byte @Nullable [] value, LiveValues.@Nullable Value present) {
+    public record Step(Kind kind, String key, byte @Nullable [] value, RemoteValues.@Nullable Value present) {
         /** That it has now; 0 for none. */
         public int version() {
             return present == null ? 0 : present.version();
@@ -48,11 +48,11 @@ public record ChangePlan(KeyName to, List<Step> steps, int unchanged) {
     }
 
     /** @param prune whether keys that nobody wants are deleted */
-    public static ChangePlan of(KeyName to, Map<String, byte[]> wanted, LiveValues live, boolean prune) {
+    public static ChangePlan of(KeyName to, Map<String, byte[]> wanted, RemoteValues live, boolean prune) {
         List<Step> steps = new ArrayList<>();
         int unchanged = 0;
         for (Map.Entry<String, byte[]> one : wanted.entrySet()) {
-            LiveValues.Value present = live.byKey().get(one.getKey());
+            RemoteValues.Value present = live.byKey().get(one.getKey());
             if (present != null && Arrays.equals(present.bytes(), one.getValue())) {
                 unchanged++;
             } else {

@@ -2,8 +2,8 @@ package io.latchkey.cli.config;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.latchkey.cli.support.ApiClient;
-import io.latchkey.cli.support.CliFailure;
-import io.latchkey.cli.support.DurationText;
+import io.latchkey.cli.support.CliException;
+import io.latchkey.cli.support.DurationConverter;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.KeyName;
 import java.time.Duration;
@@ -31,7 +31,7 @@ final class DeliveryWait {
     @Option(
             names = "--wait",
             paramLabel = "TIME",
-            converter = DurationText.class,
+            converter = DurationConverter.class,
             description =
                     "Wait up to TIME, for example 10s, until every connected instance has applied the change. Otherwise"
                             + " list the instances and exit with " + ExitCode.FAILED
@@ -52,7 +52,7 @@ final class DeliveryWait {
      * Returns immediately if {@code --wait} was not given.
      *
      * @param what describes the change, for example {@code version 5}
-     * @throws CliFailure listing the applications that have not applied the change
+     * @throws CliException listing the applications that have not applied the change
      */
     void await(ApiClient client, KeyName name, String zxid, String what, Consumer<String> print, Consumer<String> warn)
             throws InterruptedException {
@@ -63,8 +63,9 @@ final class DeliveryWait {
         String path = name.ofNamespace() + "/delivery?zxid=" + zxid;
         JsonNode report = DeliveryCommand.fetch(client, path);
         if (strict && !report.has(UNCONFIRMED)) {
-            throw new CliFailure("the change was published, but --strict cannot verify it: this server does not report"
-                    + " unconfirmed changes; upgrade the server or omit --strict");
+            throw new CliException(
+                    "the change was published, but --strict cannot verify it: this server does not report"
+                            + " unconfirmed changes; upgrade the server or omit --strict");
         }
         long waitedMs = 0;
         while (isInProgress(report, waitedMs) && waitedMs < timeout.toMillis()) {
@@ -82,7 +83,7 @@ final class DeliveryWait {
                 : done + " of " + all + (all == 1 ? " instance has " : " instances have ") + what
                         + (unconfirmed == 0 ? "" : " (" + unconfirmed + " unconfirmed)");
         if (done < all) {
-            throw new CliFailure(result + ": " + String.join("; ", clients(report, state -> !state.equals(APPLIED))));
+            throw new CliException(result + ": " + String.join("; ", clients(report, state -> !state.equals(APPLIED))));
         }
         clients(report, UNCONFIRMED::equals).forEach(line -> warn.accept("WARNING: " + line));
         print.accept(

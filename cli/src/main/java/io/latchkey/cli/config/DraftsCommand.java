@@ -51,10 +51,10 @@ public final class DraftsCommand extends CommandGroup {
             })
     static final class SaveDraft extends ApiCommand {
         @Mixin
-        private final NewValue value = new NewValue();
+        private final PlannedChange value = new PlannedChange();
 
         @Mixin
-        private final Signature signature = new Signature();
+        private final ChangeOptions signature = new ChangeOptions();
 
         @Mixin
         private final GrayCommand.AudienceOptions first = new GrayCommand.AudienceOptions();
@@ -67,7 +67,7 @@ public final class DraftsCommand extends CommandGroup {
             headers.put("Content-Type", "application/octet-stream");
             String path = name.in("drafts") + query(bytes == null);
             JsonNode answer = client().send("PUT", path, headers, bytes == null ? new byte[0] : bytes);
-            CheckOption.tell(answer, this::say);
+            ForceOption.tell(answer, this::say);
             String needs = ListDrafts.needs(answer);
             return new Answer(
                     answer,
@@ -147,7 +147,7 @@ public final class DraftsCommand extends CommandGroup {
 
         private static List<String> difference(JsonNode draft) {
             String key = draft.path("key").asText();
-            return Values.diff(
+            return ValueFormatter.diff(
                     key + " version " + draft.path("live").asText(),
                     draft.path("before"),
                     key + " draft " + draft.path("version").asText(),
@@ -202,10 +202,10 @@ public final class DraftsCommand extends CommandGroup {
             })
     static final class PublishDrafts extends ApiCommand {
         @Mixin
-        private final Signature.ReleaseSignature signature = new Signature.ReleaseSignature();
+        private final ChangeOptions.ReleaseSignature signature = new ChangeOptions.ReleaseSignature();
 
         @Mixin
-        private final CheckOption check = new CheckOption();
+        private final ForceOption check = new ForceOption();
 
         @Parameters(index = "0", paramLabel = "NAMESPACE", description = "Namespace name.")
         private String namespace = "";
@@ -217,9 +217,9 @@ public final class DraftsCommand extends CommandGroup {
         protected Answer answer() throws InterruptedException {
             ObjectNode body = signature.body();
             body.set("drafts", ApiClient.JSON.valueToTree(keys.isEmpty() ? true : keys));
-            JsonNode answer = KeysRequest.publish(client(), KeyName.parsePrefix(namespace), body, check);
-            CheckOption.tell(answer, this::say);
-            return new Answer(answer, KeysRequest.outcome(answer));
+            JsonNode answer = BulkKeyRequest.publish(client(), KeyName.parsePrefix(namespace), body, check);
+            ForceOption.tell(answer, this::say);
+            return new Answer(answer, BulkKeyRequest.outcome(answer));
         }
     }
 

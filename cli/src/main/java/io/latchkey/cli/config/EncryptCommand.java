@@ -1,6 +1,6 @@
 package io.latchkey.cli.config;
 
-import io.latchkey.cli.support.CliFailure;
+import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.ClientCommand;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.client.AesCipher;
@@ -36,9 +36,9 @@ public final class EncryptCommand extends ClientCommand {
         try {
             cipher = AesCipher.of(keyFile);
         } catch (IllegalArgumentException e) {
-            throw new CliFailure(e.getMessage());
+            throw new CliException(e.getMessage());
         }
-        String text = new String(NewValue.read(null, null, context().stdin()), StandardCharsets.UTF_8);
+        String text = new String(PlannedChange.read(null, null, context().stdin()), StandardCharsets.UTF_8);
         out().println(cipher.encrypt(text.replaceFirst("\\R\\z", ""))); // a line end behind the value does not count
         return ExitCode.OK;
     }

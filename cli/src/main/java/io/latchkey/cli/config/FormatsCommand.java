@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.ApiCommand.KeyCommand;
-import io.latchkey.cli.support.CliFailure;
+import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.KeyName;
 import io.latchkey.cli.support.Table;
 import java.io.InputStream;
@@ -115,11 +115,11 @@ public final class FormatsCommand extends KeyCommand {
     }
 
     private static JsonNode read(Path file) {
-        byte[] text = NewValue.read(null, file, InputStream.nullInputStream());
+        byte[] text = PlannedChange.read(null, file, InputStream.nullInputStream());
         try {
             return ApiClient.JSON.readTree(new String(text, StandardCharsets.UTF_8).replaceFirst("^\uFEFF", ""));
         } catch (JsonProcessingException e) {
-            throw new CliFailure(
+            throw new CliException(
                     file + " is not valid JSON: line " + e.getLocation().getLineNr() + ", column "
                             + e.getLocation().getColumnNr() + ": " + e.getOriginalMessage());
         }

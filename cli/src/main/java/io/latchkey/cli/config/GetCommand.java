@@ -43,7 +43,7 @@ public final class GetCommand extends KeyCommand {
         String query = at == null ? "" : "?at=" + KeyName.encode(at);
         JsonNode answer = client().get(KeyName.parse(key).in("keys") + query);
         if (file != null) {
-            Values.save(answer, file);
+            ValueFormatter.save(answer, file);
         } else if (asJson()) {
             return new Answer(answer, List.of());
         } else if (exact) {
@@ -55,6 +55,6 @@ public final class GetCommand extends KeyCommand {
     }
 
     private String text(JsonNode answer) {
-        return Values.text(answer, key, "latchkey get " + key + " --file FILE");
+        return ValueFormatter.text(answer, key, "latchkey get " + key + " --file FILE");
     }
 }

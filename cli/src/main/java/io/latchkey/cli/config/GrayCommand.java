@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.ApiCommand;
-import io.latchkey.cli.support.CliFailure;
+import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.ClientCommand.CommandGroup;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.KeyName;
@@ -49,16 +49,16 @@ public final class GrayCommand extends CommandGroup {
             })
     static final class StartGray extends ApiCommand {
         @Mixin
-        private final NewValue value = new NewValue();
+        private final PlannedChange value = new PlannedChange();
 
         @Mixin
         private final AudienceOptions audience = new AudienceOptions();
 
         @Mixin
-        private final Signature.ReleaseSignature signature = new Signature.ReleaseSignature();
+        private final ChangeOptions.ReleaseSignature signature = new ChangeOptions.ReleaseSignature();
 
         @Mixin
-        private final CheckOption check = new CheckOption();
+        private final ForceOption check = new ForceOption();
 
         @Option(
                 names = "--priority",
@@ -74,7 +74,7 @@ public final class GrayCommand extends CommandGroup {
             KeyName name = value.key();
             ObjectNode body = signature.body().put("priority", priority).put("dryRun", dryRun);
             audience.addTo(body);
-            KeysRequest request = new KeysRequest(KeyName.parsePrefix(name.namespace()));
+            BulkKeyRequest request = new BulkKeyRequest(KeyName.parsePrefix(name.namespace()));
             byte[] bytes = value.read(context().stdin());
             if (bytes == null) {
                 request.delete(name.key());
@@ -82,7 +82,7 @@ public final class GrayCommand extends CommandGroup {
                 request.put(name.key(), bytes);
             }
             JsonNode answer = request.sendGray(client(), body, check);
-            CheckOption.tell(answer, this::say);
+            ForceOption.tell(answer, this::say);
             int count = answer.path("clients").size();
             String clients = count + (count == 1 ? " instance " : " instances ");
             if (dryRun) {
@@ -176,7 +176,7 @@ public final class GrayCommand extends CommandGroup {
     /** Ends a gray release, in one way or the other. */
     private abstract static class EndGray extends ApiCommand {
         @Mixin
-        private final Signature.ReleaseSignature signature = new Signature.ReleaseSignature();
+        private final ChangeOptions.ReleaseSignature signature = new ChangeOptions.ReleaseSignature();
 
         @Parameters(index = "0", paramLabel = "NAMESPACE", description = "Namespace name.")
         private String namespace = "";
@@ -196,7 +196,7 @@ public final class GrayCommand extends CommandGroup {
             JsonNode release = end(KeyName.parsePrefix(namespace).ofNamespace() + "/gray/" + number, signature.body());
             String now = release == null
                     ? "aborted; its instances revert to the published values"
-                    : "promoted to all instances; " + KeysRequest.outcome(release);
+                    : "promoted to all instances; " + BulkKeyRequest.outcome(release);
             return new Answer(release, namespace + " gray release " + number + " " + now);
         }
     }
@@ -222,7 +222,7 @@ public final class GrayCommand extends CommandGroup {
             }
             try {
                 return client().sendJson("POST", path + "/promote", signed);
-            } catch (CliFailure e) {
+            } catch (CliException e) {
                 if (e.exitCode() == ExitCode.CONFLICT && !asJson()) {
                     compare(path);
                 }
@@ -238,7 +238,7 @@ public final class GrayCommand extends CommandGroup {
                     String key = change.path("key").asText();
                     String by = live.path("author").asText() + " "
                             + live.path("comment").asText();
-                    Values.diff(
+                    ValueFormatter.diff(
                                     key + " version " + live.path("version").asText() + " by " + by.strip(),
                                     live,
                                     key + " gray release " + path.substring(path.lastIndexOf('/') + 1),
@@ -257,7 +257,7 @@ public final class GrayCommand extends CommandGroup {
         @Override
         @Nullable
         JsonNode end(String path, ObjectNode signed) throws InterruptedException {
-            client().send("DELETE", path, Signature.headers(signed), null);
+            client().send("DELETE", path, ChangeOptions.headers(signed), null);
             return null;
         }
     }
@@ -291,7 +291,7 @@ public final class GrayCommand extends CommandGroup {
 
         ObjectNode addTo(ObjectNode body) {
             if (!areGiven()) {
-                throw new CliFailure(
+                throw new CliException(
                         ExitCode.USAGE,
                         "select instances with --label, --address, or --percent below 100; to publish to all instances, use"
                                 + " 'latchkey put' or 'latchkey gray promote'");

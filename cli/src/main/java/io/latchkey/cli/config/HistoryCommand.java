@@ -2,7 +2,7 @@ package io.latchkey.cli.config;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.latchkey.cli.support.ApiCommand;
-import io.latchkey.cli.support.CliFailure;
+import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.KeyName;
 import io.latchkey.cli.support.Table;
@@ -55,7 +55,7 @@ public final class HistoryCommand extends ApiCommand {
         } else if (!compared.isEmpty()) {
             JsonNode before = revision(name, compared.get(0));
             JsonNode after = revision(name, compared.get(1));
-            Values.diff(label(name, before), text(before), label(name, after), text(after))
+            ValueFormatter.diff(label(name, before), text(before), label(name, after), text(after))
                     .forEach(out()::println);
             return Answer.NONE;
         }
@@ -70,12 +70,12 @@ public final class HistoryCommand extends ApiCommand {
 
     private Answer value(JsonNode revision) {
         if (deleted(revision)) {
-            throw new CliFailure(
+            throw new CliException(
                     ExitCode.NOT_FOUND, "version " + version + " of " + key + " is a deletion and has no value");
         } else if (file == null) {
             printText(text(revision));
         } else {
-            Values.save(revision, file);
+            ValueFormatter.save(revision, file);
         }
         return Answer.NONE;
     }
@@ -88,7 +88,8 @@ public final class HistoryCommand extends ApiCommand {
         String number = revision.path("version").asText();
         return deleted(revision)
                 ? ""
-                : Values.text(revision, key, "latchkey history " + key + " --version " + number + " --file FILE");
+                : ValueFormatter.text(
+                        revision, key, "latchkey history " + key + " --version " + number + " --file FILE");
     }
 
     private static String label(KeyName name, JsonNode revision) {

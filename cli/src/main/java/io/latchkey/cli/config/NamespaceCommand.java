@@ -117,7 +117,7 @@ public final class NamespaceCommand extends KeyCommand {
         set(wanted, "auditReads", auditReads);
         if (!wanted.equals(settings)) {
             if (override) {
-                wanted.put(Signature.ReleaseSignature.OVERRIDE, true).put("comment", comment);
+                wanted.put(ChangeOptions.ReleaseSignature.OVERRIDE, true).put("comment", comment);
             }
             settings = client().sendJson("PUT", path, wanted);
             if (!settings.path("reviewEndAskedBy").asText().isEmpty()) {

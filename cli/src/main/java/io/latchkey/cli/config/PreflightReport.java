@@ -3,7 +3,7 @@ package io.latchkey.cli.config;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.latchkey.cli.support.ApiClient;
-import io.latchkey.cli.support.CliFailure;
+import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.KeyName;
 import java.util.List;
@@ -27,7 +27,7 @@ record PreflightReport(int releases, int changed, long memoryBytes, List<String>
      * Runs the check.
      *
      * @return null if the server is too old to support it
-     * @throws CliFailure if the operation would fail
+     * @throws CliException if the operation would fail
      */
     static @Nullable PreflightReport request(ApiClient client, KeyName namespace, ObjectNode body)
             throws InterruptedException {
@@ -35,7 +35,7 @@ record PreflightReport(int releases, int changed, long memoryBytes, List<String>
         JsonNode report;
         try {
             report = client.sendJson("POST", path, body);
-        } catch (CliFailure e) {
+        } catch (CliException e) {
             if (e.exitCode() == ExitCode.NOT_FOUND && !isSupported(client, path)) {
                 return null;
             }
@@ -56,7 +56,7 @@ record PreflightReport(int releases, int changed, long memoryBytes, List<String>
         try {
             client.sendJson("POST", path, empty);
             return true;
-        } catch (CliFailure e) {
+        } catch (CliException e) {
             if (e.exitCode() == ExitCode.NOT_FOUND) {
                 return false;
             }
@@ -98,7 +98,7 @@ record PreflightReport(int releases, int changed, long memoryBytes, List<String>
         if (isReversible()) {
             return;
         } else if (!dryRun && !allowIrreversible) {
-            throw new CliFailure(
+            throw new CliException(
                     ExitCode.CONFLICT, describeLoss() + ". Nothing was changed; add " + FLAG + " to proceed");
         }
         say.accept("WARNING: " + describeLoss() + (allowIrreversible ? "" : ". It requires " + FLAG));

@@ -2,7 +2,7 @@ package io.latchkey.cli.config;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.latchkey.cli.support.ApiCommand;
-import io.latchkey.cli.support.CliFailure;
+import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.KeyName;
 import java.nio.file.Path;
@@ -31,10 +31,10 @@ import picocli.CommandLine.Parameters;
         })
 public final class PutCommand extends ApiCommand {
     @Mixin
-    private final Signature signature = new Signature();
+    private final ChangeOptions signature = new ChangeOptions();
 
     @Mixin
-    private final CheckOption check = new CheckOption();
+    private final ForceOption check = new ForceOption();
 
     @Mixin
     private final DeliveryWait delivery = new DeliveryWait();
@@ -87,7 +87,7 @@ public final class PutCommand extends ApiCommand {
         headers.put("Content-Type", isText(bytes) ? "text/plain; charset=utf-8" : "application/octet-stream");
         JsonNode answer = client().send("PUT", name.in("keys"), headers, bytes);
         print(new Answer(answer, name + " version " + answer.path("version").asText()));
-        CheckOption.tell(answer, this::say);
+        ForceOption.tell(answer, this::say);
         String encoding = isText(bytes) ? null : encodingOf(bytes);
         if (encoding != null) {
             say("the value is not valid UTF-8, so applications cannot read it as text. If it is " + encoding
@@ -113,7 +113,7 @@ public final class PutCommand extends ApiCommand {
         if (signature.ifVersion != null) {
             throw misused("--override cannot be combined with --if-version");
         }
-        KeysRequest release = new KeysRequest(new KeyName(name.namespace(), ""));
+        BulkKeyRequest release = new BulkKeyRequest(new KeyName(name.namespace(), ""));
         release.put(name.key(), bytes(file));
         return send(release);
     }
@@ -124,17 +124,17 @@ public final class PutCommand extends ApiCommand {
         } else if (signature.ifVersion != null) {
             throw misused("--if-version applies only to a single key");
         }
-        KeysRequest release = new KeysRequest(KeyName.parsePrefix(key));
+        BulkKeyRequest release = new BulkKeyRequest(KeyName.parsePrefix(key));
         for (Path one : files) {
             release.put(one, bytes(one));
         }
         return send(release);
     }
 
-    private Answer send(KeysRequest release) throws InterruptedException {
+    private Answer send(BulkKeyRequest release) throws InterruptedException {
         JsonNode answer = release.send(client(), signature.body(override), check);
-        CheckOption.tell(answer, this::say);
-        print(new Answer(answer, KeysRequest.outcome(answer)));
+        ForceOption.tell(answer, this::say);
+        print(new Answer(answer, BulkKeyRequest.outcome(answer)));
         if (answer.path("changed").asInt() > 0) {
             delivery.await(
                     client(),
@@ -156,11 +156,11 @@ public final class PutCommand extends ApiCommand {
     }
 
     private byte[] bytes(@Nullable Path file) {
-        byte[] read = NewValue.read(value, file, context().stdin());
+        byte[] read = PlannedChange.read(value, file, context().stdin());
         boolean fromFile = file != null && !file.toString().equals("-");
         if (value == null && read.length == 0 && !fromFile) {
             // this happens in a job whose variable is not set, or behind a command that failed
-            throw new CliFailure(
+            throw new CliException(
                     ExitCode.USAGE, "no value given and standard input is empty; nothing was changed. " + otherwise());
         }
         if (value == null) {
@@ -181,6 +181,6 @@ public final class PutCommand extends ApiCommand {
     }
 
     private static boolean isText(byte[] bytes) {
-        return Values.text(bytes) != null; // otherwise these are bytes, which are a valid value
+        return ValueFormatter.text(bytes) != null; // otherwise these are bytes, which are a valid value
     }
 }

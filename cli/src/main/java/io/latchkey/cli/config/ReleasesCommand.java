@@ -94,11 +94,11 @@ public final class ReleasesCommand extends KeyCommand {
         }
 
         private static List<String> difference(String key, JsonNode before, JsonNode after) {
-            return !Values.binary(before)
-                            && !Values.binary(after)
+            return !ValueFormatter.binary(before)
+                            && !ValueFormatter.binary(after)
                             && before.path("kept").asBoolean()
                             && after.path("kept").asBoolean()
-                    ? Values.diff(label(key, before), before, label(key, after), after)
+                    ? ValueFormatter.diff(label(key, before), before, label(key, after), after)
                     : List.of(key + ": " + told(before) + " -> " + told(after));
         }
 
@@ -110,7 +110,7 @@ public final class ReleasesCommand extends KeyCommand {
             if (!value.path("kept").asBoolean()) {
                 return "version " + value.path("version").asText() + " (no longer retained)";
             }
-            return value.path("value").isNull() ? "no value" : Values.bytes(value).length + " bytes";
+            return value.path("value").isNull() ? "no value" : ValueFormatter.bytes(value).length + " bytes";
         }
     }
 }

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.ApiCommand.KeyCommand;
-import io.latchkey.cli.support.CliFailure;
+import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.KeyName;
 import java.io.PrintWriter;
@@ -34,7 +34,7 @@ public final class RmCommand extends KeyCommand {
     static final String WITH_SETTINGS = "?withSettings=true";
 
     @Mixin
-    private final Signature signature = new Signature();
+    private final ChangeOptions signature = new ChangeOptions();
 
     @Parameters(
             paramLabel = "KEY",
@@ -78,10 +78,10 @@ public final class RmCommand extends KeyCommand {
             throw misused("--if-version cannot be combined with --recursive");
         }
         ApiClient client = client();
-        ChangePlan plan = new ChangePlan(name, deletions(name, LiveValues.read(client, name, "")), 0);
+        ChangePlan plan = new ChangePlan(name, deletions(name, RemoteValues.read(client, name, "")), 0);
         int keys = plan.steps().size();
         if (keys == 0 && !namespace) {
-            throw new CliFailure(ExitCode.NOT_FOUND, "no keys found under " + key + "; nothing was deleted");
+            throw new CliException(ExitCode.NOT_FOUND, "no keys found under " + key + "; nothing was deleted");
         }
         String what = counted(keys, "key");
         PreflightReport report = PreflightReport.NONE;
@@ -98,8 +98,8 @@ public final class RmCommand extends KeyCommand {
         } else {
             what += " of " + key;
         }
-        PlanRun run =
-                new PlanRun(confirmation.dryRun(), allowIrreversible, new CheckOption(), signature.body(override));
+        PlanExecutor run =
+                new PlanExecutor(confirmation.dryRun(), allowIrreversible, new ForceOption(), signature.body(override));
         report = report.plus(run.preflight(client, List.of(plan)));
         report.enforce(run.dryRun(), allowIrreversible, this::say);
         if (!run.dryRun()) {
@@ -112,7 +112,7 @@ public final class RmCommand extends KeyCommand {
         return number + " " + what + (number == 1 ? "" : "s");
     }
 
-    private List<ChangePlan.Step> deletions(KeyName name, LiveValues live) {
+    private List<ChangePlan.Step> deletions(KeyName name, RemoteValues live) {
         List<ChangePlan.Step> steps = new ArrayList<>();
         boolean folder = name.key().isEmpty() || name.key().endsWith("/");
         live.byKey().forEach((rest, value) -> {
@@ -124,7 +124,7 @@ public final class RmCommand extends KeyCommand {
     }
 
     private Answer delete(
-            ApiClient client, PlanRun run, ChangePlan plan, PreflightReport report, String what, boolean namespace)
+            ApiClient client, PlanExecutor run, ChangePlan plan, PreflightReport report, String what, boolean namespace)
             throws InterruptedException {
         PrintWriter out = plan.steps().isEmpty() ? new PrintWriter(Writer.nullWriter()) : forPeople();
         ObjectNode done = (ObjectNode)
@@ -133,8 +133,8 @@ public final class RmCommand extends KeyCommand {
         if (namespace && !run.dryRun()) {
             try {
                 client.send("DELETE", plan.to().ofNamespace() + WITH_SETTINGS, signature.headers(), null);
-            } catch (CliFailure e) {
-                throw new CliFailure(
+            } catch (CliException e) {
+                throw new CliException(
                         e.exitCode(),
                         e.getMessage() + (back == null ? "" : "; its keys were deleted. Restore them with: " + back));
             }

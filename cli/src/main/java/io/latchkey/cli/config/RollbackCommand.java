@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.ApiCommand;
-import io.latchkey.cli.support.CliFailure;
+import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.KeyName;
 import java.util.List;
@@ -31,7 +31,7 @@ import picocli.CommandLine.Parameters;
         })
 public final class RollbackCommand extends ApiCommand {
     @Mixin
-    private final Signature signature = new Signature();
+    private final ChangeOptions signature = new ChangeOptions();
 
     @Parameters(index = "0", paramLabel = "KEY", description = "NAMESPACE/KEY, or a NAMESPACE.")
     private String key = "";
@@ -144,7 +144,7 @@ public final class RollbackCommand extends ApiCommand {
 
     private static Answer describe(KeyName name, @Nullable PreflightReport report) {
         if (report == null) {
-            throw new CliFailure("the server is too old to support --dry-run for a rollback; nothing was changed");
+            throw new CliException("the server is too old to support --dry-run for a rollback; nothing was changed");
         }
         ObjectNode json = ApiClient.object()
                 .put("namespace", name.namespace())
@@ -164,28 +164,28 @@ public final class RollbackCommand extends ApiCommand {
         do {
             try {
                 answer = client.sendJson("POST", path, body);
-            } catch (CliFailure e) {
+            } catch (CliException e) {
                 throw answers.isEmpty()
                         ? e
-                        : new CliFailure(
+                        : new CliException(
                                 e.exitCode(),
                                 e.getMessage() + ". The rollback is incomplete; run the command again to resume");
             }
             answers.add(answer);
-            forPeople().println(KeysRequest.outcome(answer));
+            forPeople().println(BulkKeyRequest.outcome(answer));
         } while (answer.path("more").asBoolean());
     }
 
     private Answer key(long version) throws InterruptedException {
         KeyName name = KeyName.parse(key);
         if (version < 1) {
-            throw new CliFailure("VERSION must be at least 1, but is " + version + "; see latchkey history " + name);
+            throw new CliException("VERSION must be at least 1, but is " + version + "; see latchkey history " + name);
         }
         @Nullable Long expected = signature.ifVersion;
         JsonNode answer = client().sendJson(
                         "POST",
                         name.in("rollback"),
-                        Signature.conditions(expected != null ? expected : current(name)),
+                        ChangeOptions.conditions(expected != null ? expected : current(name)),
                         signature.body(false).put("version", version));
         return new Answer(
                 answer, name + " version " + answer.path("version").asText() + ", restored from version " + version);
@@ -198,7 +198,7 @@ public final class RollbackCommand extends ApiCommand {
     private long current(KeyName name) throws InterruptedException {
         try {
             return client().get(name.in("keys")).path("version").asLong();
-        } catch (CliFailure e) {
+        } catch (CliException e) {
             if (e.exitCode() == ExitCode.NOT_FOUND) {
                 return 0;
             }

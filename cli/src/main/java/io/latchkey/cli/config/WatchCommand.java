@@ -6,7 +6,7 @@ import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.ApiCommand;
 import io.latchkey.cli.support.ChangeStream;
 import io.latchkey.cli.support.ChangeStream.EventParser.Event;
-import io.latchkey.cli.support.DurationText;
+import io.latchkey.cli.support.DurationConverter;
 import io.latchkey.cli.support.KeyName;
 import io.latchkey.cli.support.Table;
 import java.time.Duration;
@@ -34,7 +34,7 @@ public final class WatchCommand extends ApiCommand {
     @Option(
             names = "--timeout",
             paramLabel = "TIME",
-            converter = DurationText.class,
+            converter = DurationConverter.class,
             description = "Maximum time to retry the initial connection, such as 60s. Default: try each server once.")
     private Duration timeout = Duration.ZERO;
 

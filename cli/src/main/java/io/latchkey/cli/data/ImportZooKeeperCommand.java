@@ -1,12 +1,12 @@
 package io.latchkey.cli.data;
 
-import io.latchkey.cli.support.CliFailure;
+import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.ClientCommand;
-import io.latchkey.cli.support.DurationText;
+import io.latchkey.cli.support.CredentialOptions;
+import io.latchkey.cli.support.CredentialOptions.SecretFile;
+import io.latchkey.cli.support.DurationConverter;
 import io.latchkey.cli.support.ExitCode;
-import io.latchkey.cli.support.OtherPort;
-import io.latchkey.cli.support.SignInOptions;
-import io.latchkey.cli.support.SignInOptions.SecretFile;
+import io.latchkey.cli.support.PortDiscovery;
 import io.latchkey.client.ClientOptions;
 import io.latchkey.client.LatchkeyException;
 import io.latchkey.migration.zookeeper.OfflineImport;
@@ -99,9 +99,9 @@ public final class ImportZooKeeperCommand extends ClientCommand {
             }
             return ExitCode.OK;
         } catch (LiveImport.Refused e) {
-            throw new CliFailure(e.getMessage());
+            throw new CliException(e.getMessage());
         } catch (LatchkeyException e) {
-            throw new CliFailure(ExitCode.UNAVAILABLE, String.valueOf(e.getMessage()));
+            throw new CliException(ExitCode.UNAVAILABLE, String.valueOf(e.getMessage()));
         }
     }
 
@@ -155,7 +155,7 @@ public final class ImportZooKeeperCommand extends ClientCommand {
         @Option(
                 names = "--wait",
                 paramLabel = "TIME",
-                converter = DurationText.class,
+                converter = DurationConverter.class,
                 defaultValue = "10m",
                 description = "With --live: connection timeout for each side. Default: ${DEFAULT-VALUE}.")
         private Duration patience = Duration.ofMinutes(10);
@@ -179,18 +179,18 @@ public final class ImportZooKeeperCommand extends ClientCommand {
         private boolean tls;
 
         @Mixin
-        private final SignInOptions signIn = new SignInOptions.Usual();
+        private final CredentialOptions signIn = new CredentialOptions.Usual();
 
         boolean wanted() {
             return live != null;
         }
 
-        /** @throws CliFailure if an option is wrong */
+        /** @throws CliException if an option is wrong */
         LiveImport.Plan plan() throws InterruptedException {
             try {
                 ClientOptions.Builder from = builder(String.valueOf(live));
                 if (zooKeeperAuthority != null) {
-                    from.tls(SignInOptions.trusting(zooKeeperAuthority));
+                    from.tls(CredentialOptions.trusting(zooKeeperAuthority));
                 }
                 ClientOptions.Builder to = target();
                 if (superFile != null) {
@@ -198,14 +198,14 @@ public final class ImportZooKeeperCommand extends ClientCommand {
                             .strip()
                             .split(":", 2);
                     if (proof.length < 2) {
-                        throw new CliFailure(ExitCode.USAGE, superFile + " must contain USER:PASSWORD");
+                        throw new CliException(ExitCode.USAGE, superFile + " must contain USER:PASSWORD");
                     }
                     from.digest(proof[0], proof[1]);
                     to.digest(proof[0], proof[1]);
                 }
                 return new LiveImport.Plan(from.stockProtocol(true).build(), to.build(), resume, once, false);
             } catch (IllegalArgumentException e) {
-                throw new CliFailure(ExitCode.USAGE, String.valueOf(e.getMessage()));
+                throw new CliException(ExitCode.USAGE, String.valueOf(e.getMessage()));
             }
         }
 
@@ -214,11 +214,11 @@ public final class ImportZooKeeperCommand extends ClientCommand {
         }
 
         private ClientOptions.Builder target() throws InterruptedException {
-            OtherPort.Clients ports = OtherPort.clients(server, tls, signIn, patience);
+            PortDiscovery.Clients ports = PortDiscovery.clients(server, tls, signIn, patience);
             server = ports.servers();
             tls = ports.tls();
             ClientOptions.Builder to = builder(server);
-            signIn.addTo(to, tls, OtherPort.login(server, tls, signIn));
+            signIn.addTo(to, tls, PortDiscovery.login(server, tls, signIn));
             return to;
         }
     }

@@ -4,22 +4,22 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.latchkey.cli.support.ApiClient;
-import io.latchkey.cli.support.CliFailure;
+import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.ClientCommand.CommandGroup;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.PrintingCommand;
 import io.latchkey.cli.support.Table;
-import io.latchkey.server.backup.DataSet;
-import io.latchkey.server.backup.Difference;
+import io.latchkey.server.backup.DataVerifier;
+import io.latchkey.server.backup.JournalDivergence;
+import io.latchkey.server.backup.OfflineServerData;
 import io.latchkey.server.backup.TxnReport;
-import io.latchkey.server.backup.Verification;
 import io.latchkey.zab.core.Zxid;
 import io.latchkey.zab.storage.JournalReport;
 import io.latchkey.zab.storage.SegmentReport;
 import io.latchkey.zab.storage.SnapshotReport;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.Txn.TxnRecord;
-import io.latchkey.zab.tree.TxnText;
+import io.latchkey.zab.tree.TxnFormatter;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -74,7 +74,7 @@ public final class InspectCommand extends CommandGroup {
 
         @Override
         protected int run() throws IOException {
-            DataSet data = read(directory);
+            OfflineServerData data = read(directory);
             ObjectNode json = json(data);
             Function<JsonNode, String> name =
                     each -> Path.of(each.path("file").asText()).getFileName().toString();
@@ -106,7 +106,7 @@ public final class InspectCommand extends CommandGroup {
                     : disk == 0 ? "0 (a voting member since the cluster was created)" : Long.toString(disk);
         }
 
-        private static ObjectNode json(DataSet data) {
+        private static ObjectNode json(OfflineServerData data) {
             ArrayNode segments = ApiClient.JSON.createArrayNode();
             for (SegmentReport s : data.journal().segments()) {
                 segments.add(ApiClient.object()
@@ -157,7 +157,7 @@ public final class InspectCommand extends CommandGroup {
 
         @Override
         protected int run() throws IOException {
-            Verification found = Verification.of(read(directory));
+            DataVerifier found = DataVerifier.of(read(directory));
             boolean sound = found.problems().isEmpty();
             DataTree tree = found.tree();
             ObjectNode json = ApiClient.object().put("sound", sound).put("replayed", found.replayed());
@@ -204,9 +204,9 @@ public final class InspectCommand extends CommandGroup {
                         "--log-dir is not supported by diff; copy each server's journal and snapshots into one directory and"
                                 + " compare those");
             }
-            DataSet one = read(left);
-            DataSet two = read(right);
-            Difference difference = Difference.between(one, two);
+            OfflineServerData one = read(left);
+            OfflineServerData two = read(right);
+            JournalDivergence difference = JournalDivergence.between(one, two);
             if (asJson()) {
                 printJson(json(one, two, difference));
             } else {
@@ -215,10 +215,10 @@ public final class InspectCommand extends CommandGroup {
             return difference.first() == null ? ExitCode.OK : ExitCode.FAILED;
         }
 
-        private void print(DataSet one, DataSet two, Difference difference) {
+        private void print(OfflineServerData one, OfflineServerData two, JournalDivergence difference) {
             warnIfShortened(one);
             warnIfShortened(two);
-            Difference.Finding first = difference.first();
+            JournalDivergence.Finding first = difference.first();
             if (first != null) {
                 out().println("the journals diverge at " + zxid(first.zxid()) + ":");
                 out().println("  " + one.directory() + " has " + Table.printable(first.left()));
@@ -231,26 +231,26 @@ public final class InspectCommand extends CommandGroup {
             }
         }
 
-        private void warnIfShortened(DataSet data) {
+        private void warnIfShortened(OfflineServerData data) {
             if (data.journal().problem() != null) {
                 say("compared only up to an error in " + data.directory() + ": "
                         + data.journal().problem());
             }
         }
 
-        private static String extent(DataSet data) {
+        private static String extent(OfflineServerData data) {
             String last = zxid(data.journal().last());
             return data.directory() + " " + (last.isEmpty() ? "has no transactions" : "ends at " + last);
         }
 
-        private static ObjectNode json(DataSet one, DataSet two, Difference difference) {
+        private static ObjectNode json(OfflineServerData one, OfflineServerData two, JournalDivergence difference) {
             ObjectNode json = ApiClient.object()
                     .put("compared", difference.compared())
                     .put("after", zxid(difference.after()))
                     .put("upTo", zxid(difference.upTo()))
                     .put("lastOfFirst", zxid(one.journal().last()))
                     .put("lastOfSecond", zxid(two.journal().last()));
-            Difference.Finding first = difference.first();
+            JournalDivergence.Finding first = difference.first();
             if (first == null) {
                 json.putNull("difference");
             } else {
@@ -290,7 +290,7 @@ public final class InspectCommand extends CommandGroup {
             long wanted = parse();
             List<TxnReport> found = TxnReport.find(directory, logDir(), wanted);
             if (found.isEmpty()) {
-                throw new CliFailure(
+                throw new CliException(
                         ExitCode.NOT_FOUND,
                         "transaction " + Zxid.toString(wanted) + " not found in the journal in " + directory
                                 + "; see 'latchkey inspect list'");
@@ -333,7 +333,7 @@ public final class InspectCommand extends CommandGroup {
             if (txn == null) {
                 out().println("  cannot be decoded");
             } else {
-                out().println("  " + Table.printable(TxnText.of(txn.txn())));
+                out().println("  " + Table.printable(TxnFormatter.of(txn.txn())));
                 out().println("  by server " + txn.originServer() + ", session 0x" + Long.toHexString(txn.sessionId())
                         + ", at " + Instant.ofEpochMilli(txn.timeMs()) + ", digest " + Long.toHexString(txn.digest()));
             }
@@ -352,7 +352,7 @@ public final class InspectCommand extends CommandGroup {
                     .put("endOffset", report.position().endOffset());
             TxnRecord txn = report.txn();
             if (txn != null) {
-                json.put("what", TxnText.of(txn.txn()))
+                json.put("what", TxnFormatter.of(txn.txn()))
                         .put("originServer", txn.originServer())
                         .put("session", "0x" + Long.toHexString(txn.sessionId()))
                         .put("timeMs", txn.timeMs())
@@ -376,8 +376,8 @@ public final class InspectCommand extends CommandGroup {
             return logDir;
         }
 
-        final DataSet read(Path directory) throws IOException {
-            DataSet data = DataSet.read(directory, logDir);
+        final OfflineServerData read(Path directory) throws IOException {
+            OfflineServerData data = OfflineServerData.read(directory, logDir);
             if (data.user() != null) {
                 say(data.directory() + " is in use by process " + data.user() + "; its latest changes may be missing");
             }

@@ -3,14 +3,14 @@ package io.latchkey.cli.data;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.latchkey.cli.config.BulkKeyRequest;
 import io.latchkey.cli.config.ChangePlan;
-import io.latchkey.cli.config.KeysRequest;
-import io.latchkey.cli.config.LiveValues;
-import io.latchkey.cli.config.PlanRun;
-import io.latchkey.cli.config.PlanRun.PlanOptions;
-import io.latchkey.cli.config.Values;
+import io.latchkey.cli.config.PlanExecutor;
+import io.latchkey.cli.config.PlanExecutor.PlanOptions;
+import io.latchkey.cli.config.RemoteValues;
+import io.latchkey.cli.config.ValueFormatter;
 import io.latchkey.cli.support.ApiClient;
-import io.latchkey.cli.support.CliFailure;
+import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.KeyName;
 import io.latchkey.cli.support.PrintingCommand;
@@ -108,7 +108,7 @@ public final class RestoreCommand extends PrintingCommand {
             tell(done, to);
             return ExitCode.OK;
         } catch (IOException e) {
-            throw new CliFailure(e.getMessage());
+            throw new CliException(e.getMessage());
         }
     }
 
@@ -177,14 +177,14 @@ public final class RestoreCommand extends PrintingCommand {
             KeyName wanted = KeyName.parsePrefix(only == null ? "" : only);
             boolean folder = wanted.key().isEmpty() || wanted.key().endsWith("/");
             if (prune && !folder) {
-                throw new CliFailure(
+                throw new CliException(
                         ExitCode.USAGE, "--prune requires a folder or a namespace, but " + wanted + " is a key");
             }
             SortedMap<String, byte[]> then = read(backup, wanted, folder);
             ApiClient client = api.client();
-            LiveValues live = LiveValues.read(client, wanted);
+            RemoteValues live = RemoteValues.read(client, wanted);
             ChangePlan plan = ChangePlan.of(wanted, then, live, prune);
-            PlanRun run = options.run();
+            PlanExecutor run = options.run();
             if (run.dryRun()) {
                 plan.steps().forEach(step -> show(wanted.namespace(), step, out));
             }
@@ -214,7 +214,7 @@ public final class RestoreCommand extends PrintingCommand {
             try {
                 center = new ConfigTree(backup.read());
             } catch (IOException e) {
-                throw new CliFailure(e.getMessage());
+                throw new CliException(e.getMessage());
             }
             ZNode namespace = center.namespaceNode(wanted.namespace());
             if (namespace == null) {
@@ -240,22 +240,22 @@ public final class RestoreCommand extends PrintingCommand {
             return values;
         }
 
-        private static CliFailure missing(String what, List<String> others) {
-            return new CliFailure(
+        private static CliException missing(String what, List<String> others) {
+            return new CliException(
                     ExitCode.NOT_FOUND,
                     what + (others.isEmpty() ? "" : "; it contains " + Table.some(others)) + "; nothing was changed");
         }
 
         private static void show(String namespace, ChangePlan.Step step, PrintWriter out) {
-            LiveValues.Value present = step.present();
-            String before = Values.text(present == null ? null : present.bytes());
-            String after = Values.text(step.value());
+            RemoteValues.Value present = step.present();
+            String before = ValueFormatter.text(present == null ? null : present.bytes());
+            String after = ValueFormatter.text(step.value());
             String name = Table.printable(namespace + "/" + step.key());
             if (before == null || after == null) {
                 out.println(name + ": " + size(present == null ? null : present.bytes()) + " -> " + size(step.value()));
                 return;
             }
-            Values.diff(
+            ValueFormatter.diff(
                             present == null ? "/dev/null" : name + " version " + step.version(),
                             before,
                             step.value() == null ? "/dev/null" : name + " backup",
@@ -270,7 +270,7 @@ public final class RestoreCommand extends PrintingCommand {
         private static void addValues(ChangePlan plan, ArrayNode changes) {
             for (int i = 0; i < changes.size(); i++) {
                 ChangePlan.Step step = plan.steps().get(i);
-                LiveValues.Value present = step.present();
+                RemoteValues.Value present = step.present();
                 ObjectNode change = (ObjectNode) changes.get(i);
                 add(change, "before", present == null ? null : present.bytes());
                 add(change, "after", step.value());
@@ -281,7 +281,7 @@ public final class RestoreCommand extends PrintingCommand {
             if (value == null) {
                 change.putNull(name);
             } else {
-                KeysRequest.putValue(change.putObject(name), value);
+                BulkKeyRequest.putValue(change.putObject(name), value);
             }
         }
     }

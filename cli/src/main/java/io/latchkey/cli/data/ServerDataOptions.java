@@ -1,7 +1,7 @@
 package io.latchkey.cli.data;
 
 import io.latchkey.cli.server.ServerArguments;
-import io.latchkey.cli.support.CliFailure;
+import io.latchkey.cli.support.CliException;
 import io.latchkey.server.ProcessContext;
 import io.latchkey.server.backup.ImportTarget;
 import io.latchkey.server.settings.ConfigException;
@@ -207,7 +207,7 @@ final class ServerDataOptions {
      */
     record Place(Path dataDir, Path logDir, String start) {}
 
-    /** @throws CliFailure if it is not certain which directory is meant; the message says what to type */
+    /** @throws CliException if it is not certain which directory is meant; the message says what to type */
     Place find(ProcessContext context) {
         return dataDir == null ? configured(context) : typed(dataDir, context);
     }
@@ -232,8 +232,8 @@ final class ServerDataOptions {
         return place;
     }
 
-    private static CliFailure unclear(String why) {
-        return new CliFailure(why + "; specify it with --data-dir DIR");
+    private static CliException unclear(String why) {
+        return new CliException(why + "; specify it with --data-dir DIR");
     }
 
     /** Null if this machine has no service. */
@@ -269,8 +269,8 @@ final class ServerDataOptions {
             return ofService;
         }
         if (ofService != null && !wanted.equals(ofService.dataDir()) && isAround(wanted, ofService.dataDir())) {
-            throw new CliFailure("the local service stores its data in " + ofService.dataDir() + " and would not read "
-                    + typed + "; omit --data-dir, or pass --data-dir " + ofService.dataDir());
+            throw new CliException("the local service stores its data in " + ofService.dataDir()
+                    + " and would not read " + typed + "; omit --data-dir, or pass --data-dir " + ofService.dataDir());
         }
         return new Place(typed, logDir == null ? typed : logDir, command(null, typed, logDir));
     }

@@ -3,12 +3,12 @@ package io.latchkey.cli.files;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import io.latchkey.cli.config.ChangePlan;
-import io.latchkey.cli.config.LiveValues;
-import io.latchkey.cli.config.PlanRun;
-import io.latchkey.cli.config.PlanRun.PlanOptions;
+import io.latchkey.cli.config.PlanExecutor;
+import io.latchkey.cli.config.PlanExecutor.PlanOptions;
+import io.latchkey.cli.config.RemoteValues;
 import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.ApiCommand;
-import io.latchkey.cli.support.CliFailure;
+import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.KeyName;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -61,7 +61,7 @@ public final class ApplyCommand extends ApiCommand {
         if (!owned.isEmpty() && !prune) {
             throw misused("--owns requires --prune");
         }
-        GivenFiles given = GivenFiles.read(from);
+        InputFiles given = InputFiles.read(from);
         SortedMap<String, SortedMap<String, byte[]>> folders = new TreeMap<>();
         given.folders().forEach(name -> folders.put(name, new TreeMap<>()));
         given.files().forEach((path, value) -> {
@@ -74,7 +74,7 @@ public final class ApplyCommand extends ApiCommand {
             }
         });
         if (folders.isEmpty()) {
-            throw new CliFailure(
+            throw new CliException(
                     from + " has no namespace directories with files; for example, the keys of 'orders' belong in "
                             + from + "/orders. Nothing was changed");
         }
@@ -91,10 +91,10 @@ public final class ApplyCommand extends ApiCommand {
         List<ChangePlan> plans = new ArrayList<>();
         for (var folder : folders.entrySet()) {
             KeyName to = KeyName.parsePrefix(folder.getKey());
-            SortedMap<String, byte[]> values = new GivenFiles(folder.getValue()).values(to.namespace());
-            plans.add(ChangePlan.of(to, values, LiveValues.read(client, to), prune));
+            SortedMap<String, byte[]> values = new InputFiles(folder.getValue()).values(to.namespace());
+            plans.add(ChangePlan.of(to, values, RemoteValues.read(client, to), prune));
         }
-        PlanRun run = options.run();
+        PlanExecutor run = options.run();
         PrintWriter out = forPeople();
         ArrayNode done = run.perform(client, plans, out, this::say);
         for (JsonNode one : done) {

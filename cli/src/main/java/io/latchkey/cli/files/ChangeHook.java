@@ -1,10 +1,10 @@
 package io.latchkey.cli.files;
 
-import io.latchkey.cli.support.DurationText;
+import io.latchkey.cli.support.DurationConverter;
 import io.latchkey.cli.support.ExitCode;
-import io.latchkey.server.settings.FileTrouble;
-import io.latchkey.zab.platform.BusyFiles;
+import io.latchkey.server.settings.IoErrorMessages;
 import io.latchkey.zab.platform.Platform;
+import io.latchkey.zab.platform.RetryingFileOps;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -84,7 +84,7 @@ final class ChangeHook {
 
     /** Nothing else is run until it has ended. */
     private void limit(Process process) {
-        String limit = DurationText.of(atMost.toMillis());
+        String limit = DurationConverter.of(atMost.toMillis());
         if (LONG.compareTo(atMost) < 0) {
             after(
                     LONG,
@@ -124,10 +124,10 @@ final class ChangeHook {
             if (due) {
                 Files.writeString(mark, DUE_TEXT);
             } else {
-                BusyFiles.delete(mark);
+                RetryingFileOps.delete(mark);
             }
         } catch (IOException e) {
-            say.accept("cannot record the result of the command: " + FileTrouble.why(e));
+            say.accept("cannot record the result of the command: " + IoErrorMessages.why(e));
         }
     }
 

@@ -2,11 +2,11 @@ package io.latchkey.cli.files;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import io.latchkey.cli.config.ChangePlan;
-import io.latchkey.cli.config.LiveValues;
-import io.latchkey.cli.config.PlanRun.PlanOptions;
+import io.latchkey.cli.config.PlanExecutor.PlanOptions;
+import io.latchkey.cli.config.RemoteValues;
 import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.ApiCommand.KeyCommand;
-import io.latchkey.cli.support.CliFailure;
+import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.KeyName;
 import java.nio.file.Path;
@@ -63,12 +63,12 @@ public final class CopyCommand extends KeyCommand {
             throw misused("--prune and --only cannot be combined");
         }
         KeyName target = ImportCommand.folder(to);
-        LiveValues values = LiveValues.read(client(), ImportCommand.folder(from), at);
+        RemoteValues values = RemoteValues.read(client(), ImportCommand.folder(from), at);
         if (values.byKey().isEmpty()) {
-            throw new CliFailure(ExitCode.NOT_FOUND, from + " has no keys; nothing was changed");
+            throw new CliException(ExitCode.NOT_FOUND, from + " has no keys; nothing was changed");
         }
         ApiClient client = other.client(api());
-        ChangePlan plan = ChangePlan.of(target, wanted(values.bytes()), LiveValues.read(client, target), prune);
+        ChangePlan plan = ChangePlan.of(target, wanted(values.bytes()), RemoteValues.read(client, target), prune);
         List<ChangePlan.Step> unsaved = draft ? DraftBatch.unsaved(client, plan) : List.of();
         if (draft && !options.isDryRun()) {
             ArrayNode drafts = DraftBatch.save(
@@ -84,7 +84,7 @@ public final class CopyCommand extends KeyCommand {
     private SortedMap<String, byte[]> wanted(SortedMap<String, byte[]> all) {
         for (String key : only) {
             if (!all.containsKey(key)) {
-                throw new CliFailure(ExitCode.NOT_FOUND, from + " has no key '" + key + "'; nothing was changed");
+                throw new CliException(ExitCode.NOT_FOUND, from + " has no key '" + key + "'; nothing was changed");
             }
         }
         if (!only.isEmpty()) {

@@ -1,9 +1,9 @@
 package io.latchkey.cli.files;
 
-import io.latchkey.cli.config.LiveValues;
-import io.latchkey.cli.config.Values;
+import io.latchkey.cli.config.RemoteValues;
+import io.latchkey.cli.config.ValueFormatter;
 import io.latchkey.cli.support.ApiClient;
-import io.latchkey.cli.support.CliFailure;
+import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.ClientCommand;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.KeyName;
@@ -85,22 +85,22 @@ public final class DiffCommand extends ClientCommand {
         boolean path = place.startsWith(".") || place.startsWith("/") || new File(place).isAbsolute();
         if (path || place.endsWith(ExportCommand.ZIP)) {
             if (!at.isEmpty()) {
-                throw new CliFailure(ExitCode.USAGE, "--at requires a namespace, but " + place + " is a local path");
+                throw new CliException(ExitCode.USAGE, "--at requires a namespace, but " + place + " is a local path");
             }
-            return GivenFiles.read(Path.of(place)).values("files");
+            return InputFiles.read(Path.of(place)).values("files");
         }
-        return LiveValues.read(client, ImportCommand.folder(place), at).bytes();
+        return RemoteValues.read(client, ImportCommand.folder(place), at).bytes();
     }
 
     private void show(String key, byte @Nullable [] before, byte @Nullable [] after) {
-        String one = Values.text(before);
-        String two = Values.text(after);
+        String one = ValueFormatter.text(before);
+        String two = ValueFormatter.text(after);
         if (brief || one == null || two == null) {
             String sign = before == null ? "+ " : after == null ? "- " : "~ ";
             out().println(Table.printable(sign + key));
             return;
         }
-        Values.diff(
+        ValueFormatter.diff(
                         before == null ? "/dev/null" : old + " " + key,
                         one,
                         after == null ? "/dev/null" : now + " " + key,

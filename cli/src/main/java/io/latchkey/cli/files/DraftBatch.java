@@ -3,11 +3,11 @@ package io.latchkey.cli.files;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.latchkey.cli.config.ChangeOptions;
 import io.latchkey.cli.config.ChangePlan;
-import io.latchkey.cli.config.Signature;
-import io.latchkey.cli.config.Values;
+import io.latchkey.cli.config.ValueFormatter;
 import io.latchkey.cli.support.ApiClient;
-import io.latchkey.cli.support.CliFailure;
+import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.KeyName;
 import io.latchkey.server.config.DraftWrite;
@@ -25,7 +25,7 @@ final class DraftBatch {
     /**
      * Returns the steps that have no identical draft yet, so that rerunning an interrupted command resumes it.
      *
-     * @throws CliFailure if a key has a different draft, or if the drafts would exceed the limits of the namespace
+     * @throws CliException if a key has a different draft, or if the drafts would exceed the limits of the namespace
      */
     static List<ChangePlan.Step> unsaved(ApiClient client, ChangePlan plan) throws InterruptedException {
         Set<String> existing = existing(client, plan.to());
@@ -38,13 +38,13 @@ final class DraftBatch {
             if (!existing.contains(step.key())) {
                 unsaved.add(step);
             } else if (!isSame(client.get(key.in("drafts")), step)) {
-                throw new CliFailure(
+                throw new CliException(
                         ExitCode.CONFLICT,
                         key + " already has a different draft; publish or discard it. Nothing was changed");
             }
         }
         if (existing.size() + unsaved.size() > DraftWrite.DRAFTS_MAX || bytes > DraftWrite.BYTES_MAX) {
-            throw new CliFailure("the namespace would exceed its limit of " + DraftWrite.DRAFTS_MAX + " drafts or "
+            throw new CliException("the namespace would exceed its limit of " + DraftWrite.DRAFTS_MAX + " drafts or "
                     + DraftWrite.BYTES_MAX + " bytes of drafts; copy fewer keys with --only. Nothing was changed");
         }
         return unsaved;
@@ -56,7 +56,7 @@ final class DraftBatch {
             client.get(namespace.ofNamespace() + "/drafts")
                     .path("drafts")
                     .forEach(draft -> keys.add(draft.path("key").asText()));
-        } catch (CliFailure e) {
+        } catch (CliException e) {
             if (e.exitCode() != ExitCode.NOT_FOUND) { // a new namespace has no drafts
                 throw e;
             }
@@ -65,15 +65,15 @@ final class DraftBatch {
     }
 
     private static boolean isSame(JsonNode draft, ChangePlan.Step step) {
-        byte[] value = draft.path("kind").asText().equals("DELETE") ? null : Values.bytes(draft.path("after"));
+        byte[] value = draft.path("kind").asText().equals("DELETE") ? null : ValueFormatter.bytes(draft.path("after"));
         return draft.path("base").asInt() == step.version() && Arrays.equals(value, step.value());
     }
 
     /** @param signed the author and comment fields of a release request */
     static ArrayNode save(ApiClient client, String namespace, List<ChangePlan.Step> steps, ObjectNode signed)
             throws InterruptedException {
-        Map<String, String> headers = Signature.headers(signed);
-        headers.putAll(Signature.conditions(0L));
+        Map<String, String> headers = ChangeOptions.headers(signed);
+        headers.putAll(ChangeOptions.conditions(0L));
         headers.put("Content-Type", "application/octet-stream");
         ArrayNode saved = ApiClient.JSON.createArrayNode();
         for (ChangePlan.Step step : steps) {

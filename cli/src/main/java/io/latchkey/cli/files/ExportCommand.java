@@ -1,15 +1,15 @@
 package io.latchkey.cli.files;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.latchkey.cli.config.LiveValues;
+import io.latchkey.cli.config.RemoteValues;
 import io.latchkey.cli.migration.ApolloArchive;
 import io.latchkey.cli.migration.NacosExport;
 import io.latchkey.cli.support.ApiClient;
-import io.latchkey.cli.support.CliFailure;
+import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.ClientCommand;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.KeyName;
-import io.latchkey.server.settings.FileTrouble;
+import io.latchkey.server.settings.IoErrorMessages;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -102,18 +102,19 @@ public final class ExportCommand extends ClientCommand {
         }
         Path target = to == null ? Path.of(from.namespace()) : to;
         SortedMap<String, byte[]> values =
-                LiveValues.read(api.client(), from, at).bytes();
+                RemoteValues.read(api.client(), from, at).bytes();
         SortedMap<String, byte[]> files = new TreeMap<>();
-        KeyFiles.paths(values.keySet()).forEach((key, path) -> files.put(path, values.getOrDefault(key, new byte[0])));
+        KeyPathMapper.paths(values.keySet())
+                .forEach((key, path) -> files.put(path, values.getOrDefault(key, new byte[0])));
         try {
             if (target.toString().endsWith(ZIP)) {
-                KeyFiles.writeArchive(target, KeyFiles.MARK, files);
+                KeyPathMapper.writeArchive(target, KeyPathMapper.MARK, files);
                 out().println("exported " + files.size() + " keys of " + from + " to " + target);
             } else {
                 write(from, target, files);
             }
         } catch (IOException e) {
-            throw new CliFailure("cannot write to " + target + ": " + FileTrouble.why(e));
+            throw new CliException("cannot write to " + target + ": " + IoErrorMessages.why(e));
         }
         return ExitCode.OK;
     }
@@ -129,9 +130,9 @@ public final class ExportCommand extends ClientCommand {
         SortedMap<String, byte[]> files =
                 reader == Reader.nacos ? export.forNacos(at) : export.forApollo(ApolloArchive.Place.parse(as));
         try {
-            KeyFiles.writeArchive(to, "", files);
+            KeyPathMapper.writeArchive(to, "", files);
         } catch (IOException e) {
-            throw new CliFailure("cannot write to " + to + ": " + FileTrouble.why(e));
+            throw new CliException("cannot write to " + to + ": " + IoErrorMessages.why(e));
         }
         long written = files.keySet().stream()
                 .filter(path -> !path.endsWith(".metadata") && !path.endsWith(".metadata.yml"))
@@ -145,8 +146,8 @@ public final class ExportCommand extends ClientCommand {
 
     private void write(KeyName from, Path target, SortedMap<String, byte[]> values) throws IOException {
         List<String> others = new ArrayList<>(
-                Files.isDirectory(target) ? GivenFiles.read(target).files().keySet() : List.of());
-        FolderWriter folder = new FolderWriter(target);
+                Files.isDirectory(target) ? InputFiles.read(target).files().keySet() : List.of());
+        DirectoryWriter folder = new DirectoryWriter(target);
         String leftOut = folder.leaveOut(values, others);
         if (!leftOut.isEmpty()) {
             say(leftOut);
@@ -154,16 +155,17 @@ public final class ExportCommand extends ClientCommand {
         SortedMap<String, byte[]> files = new TreeMap<>();
         values.forEach((path, value) -> files.put(folder.place(path), value));
         others.removeAll(files.keySet());
-        Set<String> keys = files.keySet().stream().map(KeyFiles::key).collect(Collectors.toSet());
+        Set<String> keys = files.keySet().stream().map(KeyPathMapper::key).collect(Collectors.toSet());
         int stale = 0;
         for (String other : others) {
-            boolean moved = keys.contains(KeyFiles.key(other)); // this key was a file, and is a folder now
+            boolean moved = keys.contains(KeyPathMapper.key(other)); // this key was a file, and is a folder now
             stale += moved ? 0 : 1;
             if (moved || prune) {
                 folder.delete(other);
             }
         }
-        List<String> odd = files.keySet().stream().filter(KeyFiles::hasLeftOut).toList();
+        List<String> odd =
+                files.keySet().stream().filter(KeyPathMapper::hasLeftOut).toList();
         if (!odd.isEmpty()) {
             say("'latchkey import' will skip "
                     + String.join(", ", odd.stream().limit(5).toList()) + (odd.size() > 5 ? ", ..." : "")
@@ -190,7 +192,7 @@ public final class ExportCommand extends ClientCommand {
                     .properties()
                     .forEach(key -> formats.put(
                             key.getKey(), key.getValue().path("format").asText("any")));
-            return NacosExport.write(LiveValues.read(client, from, at).bytes(), formats, say);
+            return NacosExport.write(RemoteValues.read(client, from, at).bytes(), formats, say);
         }
 
         SortedMap<String, byte[]> forApollo(ApolloArchive.Place as) throws InterruptedException {
@@ -206,7 +208,7 @@ public final class ExportCommand extends ClientCommand {
                     }
                 }
                 found.put("application", items(base, "application"));
-                LiveValues.read(client, from, "").bytes().forEach((key, value) -> {
+                RemoteValues.read(client, from, "").bytes().forEach((key, value) -> {
                     if (!key.contains("/") && ApolloArchive.isDocument(key)) {
                         found.putIfAbsent(key, ApolloArchive.document(value));
                     }
@@ -225,9 +227,9 @@ public final class ExportCommand extends ClientCommand {
                         .properties()
                         .forEach(
                                 item -> items.put(item.getKey(), item.getValue().asText()));
-            } catch (CliFailure e) {
+            } catch (CliException e) {
                 throw e.exitCode() == ExitCode.NOT_FOUND
-                        ? new CliFailure(
+                        ? new CliException(
                                 ExitCode.NOT_FOUND,
                                 "namespace '" + namespace
                                         + "' not found, or Apollo support is disabled on the server (http.clientsOf: [apollo])")

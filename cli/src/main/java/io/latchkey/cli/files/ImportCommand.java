@@ -4,17 +4,17 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.latchkey.cli.config.ChangePlan;
-import io.latchkey.cli.config.LiveValues;
-import io.latchkey.cli.config.PlanRun.PlanOptions;
-import io.latchkey.cli.migration.ApolloChoice;
+import io.latchkey.cli.config.PlanExecutor.PlanOptions;
+import io.latchkey.cli.config.RemoteValues;
 import io.latchkey.cli.migration.ApolloExport;
 import io.latchkey.cli.migration.ApolloNamespace;
+import io.latchkey.cli.migration.ApolloNamespaceFilter;
 import io.latchkey.cli.migration.ApolloReleases;
-import io.latchkey.cli.migration.Incoming;
+import io.latchkey.cli.migration.ImportBatch;
 import io.latchkey.cli.migration.NacosExport;
 import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.ApiCommand;
-import io.latchkey.cli.support.CliFailure;
+import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.KeyName;
 import io.latchkey.cli.support.Table;
@@ -132,14 +132,14 @@ public final class ImportCommand extends ApiCommand {
                     "missing arguments; use 'latchkey import NAMESPACE DIR', 'latchkey import --all FILE' or 'latchkey"
                             + " import zookeeper'");
         }
-        GivenFiles given = GivenFiles.isOneFile(from) ? GivenFiles.readOne(from) : GivenFiles.read(from);
+        InputFiles given = InputFiles.isOneFile(from) ? InputFiles.readOne(from) : InputFiles.read(from);
         tellLeftOut(given);
-        List<Incoming> incoming = incoming(from, given, namespace == null ? null : folder(namespace));
+        List<ImportBatch> incoming = incoming(from, given, namespace == null ? null : folder(namespace));
         ApiClient client = client();
-        List<LiveValues> before = new ArrayList<>();
+        List<RemoteValues> before = new ArrayList<>();
         List<ChangePlan> plans = new ArrayList<>();
-        for (Incoming one : incoming) {
-            LiveValues live = LiveValues.read(client, one.to());
+        for (ImportBatch one : incoming) {
+            RemoteValues live = RemoteValues.read(client, one.to());
             before.add(live);
             plans.add(ChangePlan.of(one.to(), one.values(), live, false));
         }
@@ -150,7 +150,7 @@ public final class ImportCommand extends ApiCommand {
         }
         ArrayNode done = options.run().perform(client, plans, forPeople(), this::say);
         for (int i = 0; i < incoming.size(); i++) {
-            Incoming one = incoming.get(i);
+            ImportBatch one = incoming.get(i);
             if (!options.isDryRun() && !one.formats().isEmpty()) {
                 setFormats(client, one.to(), one.formats());
             }
@@ -159,12 +159,12 @@ public final class ImportCommand extends ApiCommand {
         return new Answer(done, List.of());
     }
 
-    private List<Incoming> incoming(Path from, GivenFiles given, @Nullable KeyName to) throws InterruptedException {
+    private List<ImportBatch> incoming(Path from, InputFiles given, @Nullable KeyName to) throws InterruptedException {
         SortedMap<String, byte[]> files = given.files();
         boolean asTheyAre = given.isOurs() || origin == Origin.files;
         if (origin == Origin.apollo || (!asTheyAre && origin == Origin.auto && ApolloExport.isOne(files))) {
             return ofApollo(files, to);
-        } else if (GivenFiles.isOneFile(from)) {
+        } else if (InputFiles.isOneFile(from)) {
             throw misused(from
                     + " is not a directory, a zip archive or an Apollo item list. To publish it as a key, run: latchkey"
                     + " put " + to + " -f " + from + ". For an export from Apollo 1.x, add --from apollo");
@@ -179,11 +179,12 @@ public final class ImportCommand extends ApiCommand {
         if (!given.isOurs()) {
             options.check().refuseStray(chosen);
         }
-        return List.of(new Incoming(to, chosen, chosen.size(), List.of(), Map.of()));
+        return List.of(new ImportBatch(to, chosen, chosen.size(), List.of(), Map.of()));
     }
 
-    private List<Incoming> ofApollo(SortedMap<String, byte[]> files, @Nullable KeyName to) throws InterruptedException {
-        ApolloChoice choice = new ApolloChoice(to, below, environment);
+    private List<ImportBatch> ofApollo(SortedMap<String, byte[]> files, @Nullable KeyName to)
+            throws InterruptedException {
+        ApolloNamespaceFilter choice = new ApolloNamespaceFilter(to, below, environment);
         List<ApolloNamespace> chosen =
                 new ArrayList<>(choice.of(ApolloExport.read(files, path -> say("skipped: " + path)), this::say));
         if (released == null) {
@@ -204,7 +205,7 @@ public final class ImportCommand extends ApiCommand {
                         .map(step -> (plans.size() > 1 ? plan.to().namespace() + "/" : "") + step.key()))
                 .toList();
         if (!conflicts.isEmpty()) {
-            throw new CliFailure(
+            throw new CliException(
                     ExitCode.CONFLICT,
                     conflicts.size() + " keys have different values: " + Table.some(conflicts)
                             + "; nothing was changed. Use --on-conflict overwrite or --on-conflict skip");
@@ -212,7 +213,7 @@ public final class ImportCommand extends ApiCommand {
     }
 
     /** How many items were read, how many keys there are now, and why it is not the same. */
-    private void tell(Incoming one, LiveValues before, JsonNode done) {
+    private void tell(ImportBatch one, RemoteValues before, JsonNode done) {
         Set<String> keys = new HashSet<>(before.byKey().keySet());
         keys.addAll(one.values().keySet());
         ((ObjectNode) done).put("items", one.items()).put("keys", keys.size());
@@ -237,7 +238,7 @@ public final class ImportCommand extends ApiCommand {
                 : new KeyName(name.namespace(), name.key() + "/");
     }
 
-    private void tellLeftOut(GivenFiles given) {
+    private void tellLeftOut(InputFiles given) {
         if (!given.leftOut().isEmpty()) {
             say("skipped: " + Table.some(given.leftOut()));
         }
@@ -252,7 +253,7 @@ public final class ImportCommand extends ApiCommand {
             ObjectNode keys = settings.withObjectProperty("keys");
             formats.forEach((key, format) -> keys.withObjectProperty(key).put("format", format));
             client.sendJson("PUT", path, settings);
-        } catch (CliFailure e) {
+        } catch (CliException e) {
             say("WARNING: imported the values, but cannot set the formats of " + formats.size() + " keys, such as '"
                     + formats.keySet().iterator().next() + "': " + e.getMessage()
                     + "; set them with 'latchkey formats'");

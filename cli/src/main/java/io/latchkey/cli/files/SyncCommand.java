@@ -1,19 +1,19 @@
 package io.latchkey.cli.files;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.latchkey.cli.config.LiveValues;
-import io.latchkey.cli.config.Values;
+import io.latchkey.cli.config.RemoteValues;
+import io.latchkey.cli.config.ValueFormatter;
+import io.latchkey.cli.support.AccessDeniedException;
 import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.ChangeStream;
 import io.latchkey.cli.support.ChangeStream.EventParser.Event;
-import io.latchkey.cli.support.CliFailure;
+import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.ClientCommand;
-import io.latchkey.cli.support.DurationText;
+import io.latchkey.cli.support.DurationConverter;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.KeyName;
-import io.latchkey.cli.support.NotAllowed;
-import io.latchkey.server.settings.FileTrouble;
-import io.latchkey.zab.platform.BusyFiles;
+import io.latchkey.server.settings.IoErrorMessages;
+import io.latchkey.zab.platform.RetryingFileOps;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -86,7 +86,7 @@ public final class SyncCommand extends ClientCommand {
     @Option(
             names = "--exec-timeout",
             paramLabel = "TIME",
-            converter = DurationText.class,
+            converter = DurationConverter.class,
             defaultValue = "5m",
             description = "Maximum run time of the --exec command. Default: ${DEFAULT-VALUE}.")
     private Duration execTimeout = Duration.ZERO;
@@ -97,7 +97,7 @@ public final class SyncCommand extends ClientCommand {
     @Option(names = "--overwrite", description = "Overwrite existing files that this command did not create.")
     private boolean overwrite;
 
-    private final SortedMap<String, LiveValues.Value> values = new TreeMap<>();
+    private final SortedMap<String, RemoteValues.Value> values = new TreeMap<>();
     private KeyName from = new KeyName("", "");
     /** Why the servers don't let this read, as far as it was told since there was news. */
     private String shutBecause = "";
@@ -138,13 +138,13 @@ public final class SyncCommand extends ClientCommand {
                     due = hook.isDue();
                 }
                 due |= mirror.isResumed();
-                LiveValues all = once ? LiveValues.read(client, from, "") : LiveValues.read(client, from);
+                RemoteValues all = once ? RemoteValues.read(client, from, "") : RemoteValues.read(client, from);
                 values.clear();
                 values.putAll(all.byKey());
                 if (once
                         && all.byKey().isEmpty()
                         && !KeyName.parsePrefix(namespace).key().isEmpty()) {
-                    throw new CliFailure(ExitCode.NOT_FOUND, namespace + " not found; the files are unchanged");
+                    throw new CliException(ExitCode.NOT_FOUND, namespace + " not found; the files are unchanged");
                 }
                 if (all.isAbsent() && !mirror.isEmpty()) {
                     say("namespace '" + from.namespace()
@@ -159,8 +159,8 @@ public final class SyncCommand extends ClientCommand {
                 tellOnce();
                 follow(client, all.zxid(), mirror, hook);
                 continue;
-            } catch (CliFailure e) {
-                boolean shut = told && e instanceof NotAllowed;
+            } catch (CliException e) {
+                boolean shut = told && e instanceof AccessDeniedException;
                 if (once || (!shut && e.exitCode() != ExitCode.UNAVAILABLE)) {
                     throw e;
                 } else if (shut) {
@@ -171,7 +171,7 @@ public final class SyncCommand extends ClientCommand {
                     trouble = tell(trouble, String.valueOf(e.getMessage()));
                 }
             } catch (IOException e) {
-                trouble = tell(trouble, "cannot write to " + dir + ": " + FileTrouble.why(e));
+                trouble = tell(trouble, "cannot write to " + dir + ": " + IoErrorMessages.why(e));
                 if (once) {
                     return ExitCode.FAILED;
                 }
@@ -186,7 +186,7 @@ public final class SyncCommand extends ClientCommand {
     private ApiClient renewed(ApiClient client) {
         try {
             return api.client();
-        } catch (CliFailure e) {
+        } catch (CliException e) {
             return client; // somebody is just replacing the file
         }
     }
@@ -213,14 +213,14 @@ public final class SyncCommand extends ClientCommand {
         from = ImportCommand.folder(namespace);
         dir = Files.isDirectory(dir) ? dir.toRealPath() : dir; // Java makes no directory where a link to one is
         lock = lock == null ? FolderLock.take(dir, this::say) : lock;
-        return FolderMirror.open(dir, from.toString(), overwrite, this::say);
+        return DirectoryMirror.open(dir, from.toString(), overwrite, this::say);
     }
 
     /** Whether it is one, and no folder. */
     private static boolean isKey(ApiClient client, KeyName name) throws InterruptedException {
         KeyName folder = new KeyName(name.namespace(), name.key() + "/");
-        return LiveValues.read(client, name).byKey().containsKey("")
-                && LiveValues.read(client, folder).byKey().isEmpty();
+        return RemoteValues.read(client, name).byKey().containsKey("")
+                && RemoteValues.read(client, folder).byKey().isEmpty();
     }
 
     /** Where to note that the command has to run. */
@@ -241,7 +241,7 @@ public final class SyncCommand extends ClientCommand {
     private void update(KeptFiles mirror, ChangeHook hook) throws IOException {
         SortedMap<String, byte[]> bytes = new TreeMap<>();
         values.forEach((key, value) -> {
-            if (single != null || KeyFiles.canBeKept(key)) {
+            if (single != null || KeyPathMapper.canBeKept(key)) {
                 bytes.put(key, value.bytes());
             } else if (leftOut.add(key)) {
                 say("skipped key '" + key + "': its file name is reserved");
@@ -269,7 +269,7 @@ public final class SyncCommand extends ClientCommand {
             }
             JsonNode content = ChangeStream.content(event);
             if (event.type().equals("refused")) {
-                throw new NotAllowed(content.path("detail").asText());
+                throw new AccessDeniedException(content.path("detail").asText());
             }
             shutBecause = "";
             take(event, content);
@@ -297,13 +297,13 @@ public final class SyncCommand extends ClientCommand {
         }
         String name = key.substring(from.key().length());
         int version = content.path("version").asInt();
-        LiveValues.Value present = values.get(name);
+        RemoteValues.Value present = values.get(name);
         if (present != null && version <= present.version()) {
             return; // it was read before, with what came later
         } else if (event.type().equals("delete")) {
             values.remove(name);
         } else {
-            values.put(name, new LiveValues.Value(Values.bytes(content), version));
+            values.put(name, new RemoteValues.Value(ValueFormatter.bytes(content), version));
         }
     }
 
@@ -334,12 +334,12 @@ public final class SyncCommand extends ClientCommand {
             Path there = Files.exists(file) ? file.toRealPath() : file; // who links to it wants to keep the link
             Path fresh = there.resolveSibling("." + there.getFileName() + ".latchkey-new");
             try {
-                BusyFiles.delete(fresh);
-                FolderStage.write(fresh, value, there);
-                BusyFiles.move(fresh, there);
+                RetryingFileOps.delete(fresh);
+                StagingDirectory.write(fresh, value, there);
+                RetryingFileOps.move(fresh, there);
             } catch (FileSystemException e) {
-                FolderStage.overwrite(there, value, e);
-                BusyFiles.delete(fresh);
+                StagingDirectory.overwrite(there, value, e);
+                RetryingFileOps.delete(fresh);
             }
             return List.of(file.toString());
         }
@@ -377,7 +377,7 @@ public final class SyncCommand extends ClientCommand {
          * Takes a folder, which is made if it is missing.
          *
          * @param say is told where a file system has no locks: then people have to see to it themselves
-         * @throws CliFailure if another process has it
+         * @throws CliException if another process has it
          */
         static FolderLock take(Path folder, Consumer<String> say) throws IOException {
             Files.createDirectories(folder);
@@ -385,14 +385,14 @@ public final class SyncCommand extends ClientCommand {
                     folder.resolve(NAME), StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
             try {
                 if (tryLock(file, folder, say) == null) {
-                    throw new CliFailure(folder + " is in use by another 'latchkey sync' (" + read(file, folder)
+                    throw new CliException(folder + " is in use by another 'latchkey sync' (" + read(file, folder)
                             + "); stop it or use a separate directory");
                 }
                 file.truncate(0);
                 file.write(StandardCharsets.UTF_8.encode(
                         "process " + ProcessHandle.current().pid() + "\n"));
                 return new FolderLock(file);
-            } catch (IOException | CliFailure e) {
+            } catch (IOException | CliException e) {
                 file.close();
                 throw e;
             }

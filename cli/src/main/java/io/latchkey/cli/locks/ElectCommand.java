@@ -2,8 +2,8 @@ package io.latchkey.cli.locks;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.latchkey.cli.support.ApiClient;
-import io.latchkey.cli.support.CliFailure;
-import io.latchkey.cli.support.DurationText;
+import io.latchkey.cli.support.CliException;
+import io.latchkey.cli.support.DurationConverter;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.PrintingCommand;
 import io.latchkey.cli.support.Table;
@@ -54,7 +54,7 @@ public final class ElectCommand extends PrintingCommand {
     private static final long PAUSE_MILLIS = 1_000;
 
     @Mixin
-    private final GuardedRunOptions holding = new GuardedRunOptions();
+    private final LockedProcessOptions holding = new LockedProcessOptions();
 
     @Parameters(index = "0", paramLabel = "NAME", description = "Election name.")
     private String name = "";
@@ -74,7 +74,7 @@ public final class ElectCommand extends PrintingCommand {
     @Option(
             names = "--timeout",
             paramLabel = "TIME",
-            converter = DurationText.class,
+            converter = DurationConverter.class,
             description =
                     "Timeout for the initial connection, such as 60s. Default: half of --session, and at least 5s.")
     private Duration timeout = Duration.ZERO;
@@ -92,18 +92,18 @@ public final class ElectCommand extends PrintingCommand {
         if (!observe && command.isEmpty()) {
             throw misused("specify a command after --, or use --observe to show the leader");
         }
-        GuardedRunOptions.checkName(name);
+        LockedProcessOptions.checkName(name);
         try (LockClient client = holding.connect(timeout, this::say);
-                GuardedRun runs = new GuardedRun(client, holding, this::say)) {
+                LockedProcessRunner runs = new LockedProcessRunner(client, holding, this::say)) {
             return observe ? observe(client, runs) : campaign(client, runs);
         } catch (LatchkeyException e) {
-            throw GuardedRunOptions.unavailable(e);
+            throw LockedProcessOptions.unavailable(e);
         } catch (IllegalArgumentException e) {
-            throw new CliFailure(ExitCode.USAGE, String.valueOf(e.getMessage()));
+            throw new CliException(ExitCode.USAGE, String.valueOf(e.getMessage()));
         }
     }
 
-    private int campaign(LockClient client, GuardedRun runs) throws InterruptedException {
+    private int campaign(LockClient client, LockedProcessRunner runs) throws InterruptedException {
         while (true) {
             try (LeaderElection election = client.election(name).throughOutages()) {
                 int exitCode = runs.run(
@@ -116,7 +116,7 @@ public final class ElectCommand extends PrintingCommand {
                     return ExitCode.INTERRUPTED;
                 }
                 if (!rejoin || !(e.getCause() instanceof LatchkeyException failure)) {
-                    throw GuardedRunOptions.unavailable(e.getCause() == null ? e : e.getCause());
+                    throw LockedProcessOptions.unavailable(e.getCause() == null ? e : e.getCause());
                 }
                 say(failure.getMessage() + "; rejoining the election");
                 TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
@@ -124,11 +124,11 @@ public final class ElectCommand extends PrintingCommand {
         }
     }
 
-    private GuardedRun.Held held(Leadership leadership) {
+    private LockedProcessRunner.Held held(Leadership leadership) {
         String epoch = String.valueOf(leadership.epoch().zxid());
         CompletableFuture<LossReason> lost = new CompletableFuture<>();
         leadership.onLost(lost::complete, Runnable::run);
-        return new GuardedRun.Held(
+        return new LockedProcessRunner.Held(
                 "the leadership of " + name,
                 Map.of("LATCHKEY_ELECTION", name, "LATCHKEY_EPOCH", epoch, "LATCHKEY_FENCING_TOKEN", epoch),
                 lost,
@@ -139,7 +139,7 @@ public final class ElectCommand extends PrintingCommand {
      * Prints who leads, until this process is ended. Asks when the servers report a change, and repeatedly while there
      * is no connection.
      */
-    private int observe(LockClient client, GuardedRun runs) throws InterruptedException {
+    private int observe(LockClient client, LockedProcessRunner runs) throws InterruptedException {
         Semaphore news = new Semaphore(0);
         LeaderElection election = client.election(name);
         var unused = election.observe(leader -> news.release(), Runnable::run);

@@ -1,8 +1,8 @@
 package io.latchkey.cli.locks;
 
-import io.latchkey.cli.support.CliFailure;
+import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.ClientCommand;
-import io.latchkey.cli.support.DurationText;
+import io.latchkey.cli.support.DurationConverter;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.client.ConnectionState;
 import io.latchkey.client.DLock;
@@ -50,7 +50,7 @@ import picocli.CommandLine.Parameters;
         })
 public final class LockCommand extends ClientCommand {
     @Mixin
-    private final GuardedRunOptions holding = new GuardedRunOptions();
+    private final LockedProcessOptions holding = new LockedProcessOptions();
 
     @Parameters(index = "0", paramLabel = "NAME", description = "Lock name.")
     private String name = "";
@@ -77,7 +77,7 @@ public final class LockCommand extends ClientCommand {
     @Option(
             names = "--timeout",
             paramLabel = "TIME",
-            converter = DurationText.class,
+            converter = DurationConverter.class,
             description =
                     "Maximum time to connect and acquire, such as 30s. Connecting is allowed at least 1s. Default: wait for the lock indefinitely.")
     private @Nullable Duration timeout;
@@ -90,16 +90,16 @@ public final class LockCommand extends ClientCommand {
         if (shared && !others.isEmpty()) {
             throw misused("--shared and --and cannot be combined");
         }
-        names().forEach(GuardedRunOptions::checkName);
+        names().forEach(LockedProcessOptions::checkName);
         long beginNanos = System.nanoTime();
         try (LockClient client = holding.connect(timeout == null ? Duration.ZERO : timeout, this::say);
-                GuardedRun runs = new GuardedRun(client, holding, this::say)) {
+                LockedProcessRunner runs = new LockedProcessRunner(client, holding, this::say)) {
             timeout = timeout == null ? null : rest(timeout, beginNanos);
             return runHolding(client, runs);
         } catch (LatchkeyException e) {
-            throw GuardedRunOptions.unavailable(e);
+            throw LockedProcessOptions.unavailable(e);
         } catch (IllegalArgumentException e) {
-            throw new CliFailure(ExitCode.USAGE, String.valueOf(e.getMessage()));
+            throw new CliException(ExitCode.USAGE, String.valueOf(e.getMessage()));
         }
     }
 
@@ -108,15 +108,15 @@ public final class LockCommand extends ClientCommand {
         return rest.isNegative() ? Duration.ZERO : rest;
     }
 
-    private int runHolding(LockClient client, GuardedRun runs) throws InterruptedException {
-        Optional<GuardedRun.Held> granted;
+    private int runHolding(LockClient client, LockedProcessRunner runs) throws InterruptedException {
+        Optional<LockedProcessRunner.Held> granted;
         try {
             granted = others.isEmpty() ? acquireOne(client) : acquireAll(client);
         } catch (LockUnavailableException e) {
             if (runs.ending()) {
                 return ExitCode.INTERRUPTED;
             } else if (client.state() == ConnectionState.CONNECTED) { // there is a server, so this has another reason
-                throw GuardedRunOptions.notGranted(e);
+                throw LockedProcessOptions.notGranted(e);
             }
             throw e;
         }
@@ -127,7 +127,7 @@ public final class LockCommand extends ClientCommand {
         return runs.run(command, granted.get());
     }
 
-    private Optional<GuardedRun.Held> acquireOne(LockClient client) throws InterruptedException {
+    private Optional<LockedProcessRunner.Held> acquireOne(LockClient client) throws InterruptedException {
         DLock lock = (shared ? client.readWriteLock(name).readLock() : client.lock(name)).throughOutages();
         Optional<LockLease> granted = onlyIfFree
                 ? lock.tryAcquire()
@@ -135,7 +135,7 @@ public final class LockCommand extends ClientCommand {
         return granted.map(lease -> held(lease.token(), lease.lost(), lease::releaseAsync));
     }
 
-    private Optional<GuardedRun.Held> acquireAll(LockClient client) throws InterruptedException {
+    private Optional<LockedProcessRunner.Held> acquireAll(LockClient client) throws InterruptedException {
         MultiLock locks = client.all(names().toArray(String[]::new)).throughOutages();
         Optional<MultiLease> granted = onlyIfFree
                 ? locks.tryAcquire()
@@ -144,11 +144,11 @@ public final class LockCommand extends ClientCommand {
         return granted.map(lease -> held(lease.tokens().get(0), lease.lost(), lease::releaseAsync));
     }
 
-    private GuardedRun.Held held(
+    private LockedProcessRunner.Held held(
             FencingToken token, CompletionStage<LossReason> lost, Supplier<CompletionStage<Boolean>> release) {
         Map<String, String> variables = Map.of(
                 "LATCHKEY_LOCK", String.join("\n", names()), "LATCHKEY_FENCING_TOKEN", String.valueOf(token.zxid()));
-        return new GuardedRun.Held(what(), variables, lost.toCompletableFuture(), release);
+        return new LockedProcessRunner.Held(what(), variables, lost.toCompletableFuture(), release);
     }
 
     private List<String> names() {

@@ -3,12 +3,12 @@ package io.latchkey.cli.locks;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.latchkey.cli.support.AdministratingCommand.AdminKeyOption;
+import io.latchkey.cli.support.AdminCommand.AdminKeyOption;
 import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.ApiCommand;
 import io.latchkey.cli.support.ChangeStream;
-import io.latchkey.cli.support.CliFailure;
-import io.latchkey.cli.support.DurationText;
+import io.latchkey.cli.support.CliException;
+import io.latchkey.cli.support.DurationConverter;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.KeyName;
 import io.latchkey.cli.support.Table;
@@ -122,7 +122,7 @@ public final class LocksCommand extends ApiCommand {
     private Answer forceRelease(String address) throws InterruptedException {
         JsonNode lock = client().get(address).path("locks").path(0);
         if (lock.isMissingNode()) {
-            throw new CliFailure(ExitCode.NOT_FOUND, free(name));
+            throw new CliException(ExitCode.NOT_FOUND, free(name));
         }
         JsonNode entry = forcing.choose(lock, String.valueOf(name));
         String whom = holder(entry) + " (token " + entry.path("token").asText() + ")";
@@ -240,7 +240,7 @@ public final class LocksCommand extends ApiCommand {
                 entry.path("session").asText(),
                 entry.path("token").asText(),
                 Table.time(entry.path("sinceMs")),
-                DurationText.of(nowMs - entry.path("sinceMs").asLong()),
+                DurationConverter.of(nowMs - entry.path("sinceMs").asLong()),
                 Table.time(entry.path("heldSinceMs")));
     }
 
@@ -278,7 +278,7 @@ public final class LocksCommand extends ApiCommand {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;
-        } catch (CliFailure e) {
+        } catch (CliException e) {
             if (e.exitCode() != ExitCode.UNAVAILABLE) {
                 throw e;
             }
@@ -344,7 +344,7 @@ public final class LocksCommand extends ApiCommand {
             String wantedToken = token;
             if (wantedToken == null) {
                 if (lock.path("held").asInt() > 1) {
-                    throw new CliFailure(
+                    throw new CliException(
                             ExitCode.USAGE,
                             name + " is held by several readers; select one with --token (see latchkey locks NAME)");
                 }
@@ -357,7 +357,7 @@ public final class LocksCommand extends ApiCommand {
                     }
                 }
             }
-            throw new CliFailure(
+            throw new CliException(
                     ExitCode.NOT_FOUND, "fencing token " + wantedToken + " not found in the queue of " + name);
         }
 

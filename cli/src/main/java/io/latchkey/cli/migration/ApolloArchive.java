@@ -3,7 +3,7 @@ package io.latchkey.cli.migration;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.latchkey.cli.support.ApiClient;
-import io.latchkey.cli.support.CliFailure;
+import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.ExitCode;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -34,7 +34,7 @@ public record ApolloArchive(
         public static Place parse(String text) {
             List<String> parts = Arrays.asList(text.split("/", -1));
             if (parts.size() < 2 || parts.size() > 4 || parts.stream().anyMatch(part -> !part.matches("[\\w.-]+"))) {
-                throw new CliFailure(
+                throw new CliException(
                         ExitCode.USAGE,
                         "invalid --as '" + text
                                 + "'; expected APPLICATION/ENVIRONMENT[/CLUSTER[/NAMESPACE]], such as shop/PRO or shop/PRO/default/db");

@@ -3,8 +3,8 @@ package io.latchkey.cli.migration;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.latchkey.cli.support.ApiClient;
-import io.latchkey.cli.support.CliFailure;
-import io.latchkey.server.settings.FileTrouble;
+import io.latchkey.cli.support.CliException;
+import io.latchkey.server.settings.IoErrorMessages;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.ByteBuffer;
@@ -108,7 +108,7 @@ public final class ApolloExport {
                     .toString()
                     .replaceFirst("^\uFEFF", "");
         } catch (CharacterCodingException e) {
-            throw unreadable(path, FileTrouble.why(e) + "; save it as UTF-8");
+            throw unreadable(path, IoErrorMessages.why(e) + "; save it as UTF-8");
         }
         if (!ApolloItems.isDocument(name) && DAMAGED.matcher(text).lookingAt()) {
             throw unreadable(path, "the item list is not valid JSON; export it again");
@@ -127,8 +127,8 @@ public final class ApolloExport {
         return properties;
     }
 
-    private static CliFailure unreadable(String path, String why) {
-        return new CliFailure("cannot read " + path + ": " + why + "; nothing was changed");
+    private static CliException unreadable(String path, String why) {
+        return new CliException("cannot read " + path + ": " + why + "; nothing was changed");
     }
 
     /**

@@ -61,7 +61,7 @@ public record ApolloNamespace(
                 : base + (isInDefaultCluster() ? "" : "-" + cluster) + (name.equals(APPLICATION) ? "" : "+" + name);
     }
 
-    Incoming incoming(String namespace) {
+    ImportBatch incoming(String namespace) {
         KeyName to = KeyName.parsePrefix(namespace);
         if (ApolloExport.ApolloItems.isDocument(name)) {
             SortedMap<String, byte[]> document = new TreeMap<>();
@@ -69,7 +69,7 @@ public record ApolloNamespace(
             if (text != null) {
                 document.put(name, text.getBytes(StandardCharsets.UTF_8));
             }
-            return new Incoming(to, document, document.size(), List.of(), Map.of());
+            return new ImportBatch(to, document, document.size(), List.of(), Map.of());
         }
         ItemKeys keys = ItemKeys.of(items);
         List<String> remarks = new ArrayList<>();
@@ -80,7 +80,7 @@ public record ApolloNamespace(
         if (!keys.leftOut().isEmpty()) {
             remarks.add("skipped because they have an effect only inside files: " + Table.some(keys.leftOut()));
         }
-        return new Incoming(to, keys.values(), items.size(), remarks, Map.of());
+        return new ImportBatch(to, keys.values(), items.size(), remarks, Map.of());
     }
 
     /**

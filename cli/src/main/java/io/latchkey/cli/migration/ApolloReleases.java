@@ -2,7 +2,7 @@ package io.latchkey.cli.migration;
 
 import com.fasterxml.jackson.core.type.TypeReference;
 import io.latchkey.cli.support.ApiClient;
-import io.latchkey.cli.support.CliFailure;
+import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.KeyName;
 import java.io.IOException;
@@ -35,7 +35,7 @@ public final class ApolloReleases {
     /** @param say is told of each namespace that is not as it was exported */
     public ApolloNamespace released(ApolloNamespace exported, Consumer<String> say) throws InterruptedException {
         if (exported.application().isEmpty()) {
-            throw new CliFailure(
+            throw new CliException(
                     ExitCode.USAGE,
                     "the file does not name its application, so its releases cannot be queried; --released requires the"
                             + " zip archive exported by Apollo's portal");
@@ -85,8 +85,8 @@ public final class ApolloReleases {
         }
     }
 
-    private static CliFailure failure(URI uri, String why) {
-        return new CliFailure(
+    private static CliException failure(URI uri, String why) {
+        return new CliException(
                 ExitCode.UNAVAILABLE,
                 "cannot read " + uri + ": " + why
                         + "; nothing was changed. --released must be the URL of Apollo's config service, as in apollo.meta");

@@ -1,6 +1,6 @@
 package io.latchkey.cli.migration;
 
-import io.latchkey.cli.support.CliFailure;
+import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.KeyName;
 import io.latchkey.server.config.ValueFormat;
@@ -57,7 +57,7 @@ public final class NacosExport {
     }
 
     /** All groups, each where its clients look for it; or one, as its data ids. */
-    public static Incoming read(SortedMap<String, byte[]> files, KeyName to, String below) {
+    public static ImportBatch read(SortedMap<String, byte[]> files, KeyName to, String below) {
         String group = below.replaceAll("^/+|/+$", "") + "/";
         SortedMap<String, byte[]> values = new TreeMap<>();
         Map<String, String> formats = new TreeMap<>();
@@ -81,12 +81,12 @@ public final class NacosExport {
             }
         });
         if (values.isEmpty()) {
-            throw new CliFailure(
+            throw new CliException(
                     ExitCode.NOT_FOUND,
                     "nothing found under '" + below + "'; the export contains "
                             + String.join(", ", files.keySet().stream().limit(5).toList()));
         }
-        return new Incoming(to, values, values.size(), remarks(values.keySet()), formats);
+        return new ImportBatch(to, values, values.size(), remarks(values.keySet()), formats);
     }
 
     /** An export has the plain text of what Nacos keeps encrypted. */
@@ -122,7 +122,7 @@ public final class NacosExport {
                 }
             }
         } catch (YamlEngineException e) {
-            throw new CliFailure("cannot read " + METADATA + ": " + e.getMessage() + "; nothing was changed");
+            throw new CliException("cannot read " + METADATA + ": " + e.getMessage() + "; nothing was changed");
         }
         return types;
     }

@@ -3,7 +3,7 @@ package io.latchkey.cli.server;
 import io.latchkey.cli.support.ClientCommand;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.Table;
-import io.latchkey.server.http.support.OtherCenters.OtherCenter;
+import io.latchkey.server.http.support.CompatConfig.OtherCenter;
 import io.latchkey.zab.platform.Platform;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -84,7 +84,7 @@ public final class DevCommand extends ClientCommand {
     protected int run() throws InterruptedException {
         DevData data = DevData.of(context().workingDirectory(), home(), dataDir);
         List<String> unused = data.unused(nodes); // before the present directory is made
-        DevPlan plan = DevPlan.of(nodes, data.dir(), clientPort, httpPort);
+        DevClusterSpec plan = DevClusterSpec.of(nodes, data.dir(), clientPort, httpPort);
         plan.prepare(clientsOf);
         DevEnsemble ensemble = new DevEnsemble(plan);
         context().onShutdown().accept(ensemble::stop);
@@ -105,20 +105,20 @@ public final class DevCommand extends ClientCommand {
     }
 
     /** What finds the node in an application that has that center's client. */
-    private static String setting(OtherCenter center, DevPlan.DevNode node) {
+    private static String setting(OtherCenter center, DevClusterSpec.DevNode node) {
         return switch (center) {
             case SPRING_CLOUD_CONFIG -> "spring.config.import=configserver:" + node.http() + "/spring";
             case APOLLO -> "apollo.meta=" + node.http() + "/apollo";
-            case NACOS -> "serverAddr=" + DevPlan.DevNode.HOST + ":" + node.httpPort();
+            case NACOS -> "serverAddr=" + DevClusterSpec.DevNode.HOST + ":" + node.httpPort();
         };
     }
 
-    private void print(DevPlan plan, List<String> unused) {
+    private void print(DevClusterSpec plan, List<String> unused) {
         PrintWriter out = out();
         String program = context().environment().getOrDefault("LATCHKEY_PROGRAM", "latchkey");
         Table table = new Table("NODE", "MODE", "CLIENTS", "ADMIN UI AND HTTP API", "LOG");
-        for (DevPlan.DevNode node : plan.nodes()) {
-            String mode = DevPlan.DevNode.mode(node.clientPort());
+        for (DevClusterSpec.DevNode node : plan.nodes()) {
+            String mode = DevClusterSpec.DevNode.mode(node.clientPort());
             table.row(
                     Integer.toString(node.id()),
                     mode == null ? "" : mode,
@@ -204,8 +204,8 @@ public final class DevCommand extends ClientCommand {
         List<String> unused(int nodes) {
             List<String> unused = new ArrayList<>();
             for (Path other : near) {
-                for (int n = 1; n <= DevPlan.NODES_MAX; n++) {
-                    Path home = DevPlan.home(other, n);
+                for (int n = 1; n <= DevClusterSpec.NODES_MAX; n++) {
+                    Path home = DevClusterSpec.home(other, n);
                     if (Files.isDirectory(home) && !(other.equals(dir) && n == nodes)) {
                         unused.add(home + "; to use it: latchkey dev" + (n == 1 ? "" : " --nodes " + n)
                                 + (other.equals(usual) ? "" : " --data-dir " + other));
@@ -216,7 +216,7 @@ public final class DevCommand extends ClientCommand {
         }
     }
 
-    /** The processes of a {@link DevPlan}: started, watched, started again when they die, stopped together. */
+    /** The processes of a {@link DevClusterSpec}: started, watched, started again when they die, stopped together. */
     private final class DevEnsemble {
         private static final long START_NANOS_MAX = TimeUnit.SECONDS.toNanos(120);
         /** If a process dies sooner than this, it is not started again, since it would only die again. */
@@ -226,14 +226,14 @@ public final class DevCommand extends ClientCommand {
         private static final int POLL_MS = 50;
         private static final String HEAP = "-Xmx512m";
 
-        private final DevPlan plan;
-        private final BlockingQueue<DevPlan.DevNode> ends;
-        private final Map<DevPlan.DevNode, Running> running =
-                new ConcurrentSkipListMap<>(Comparator.comparingInt(DevPlan.DevNode::id));
+        private final DevClusterSpec plan;
+        private final BlockingQueue<DevClusterSpec.DevNode> ends;
+        private final Map<DevClusterSpec.DevNode, Running> running =
+                new ConcurrentSkipListMap<>(Comparator.comparingInt(DevClusterSpec.DevNode::id));
         private final ReentrantLock lock = new ReentrantLock();
         private volatile boolean stopping;
 
-        DevEnsemble(DevPlan plan) {
+        DevEnsemble(DevClusterSpec plan) {
             this.plan = plan;
             this.ends = new ArrayBlockingQueue<>(plan.nodes().size());
         }
@@ -244,16 +244,16 @@ public final class DevCommand extends ClientCommand {
         boolean start() throws InterruptedException {
             plan.nodes().forEach(this::start);
             long giveUp = System.nanoTime() + START_NANOS_MAX;
-            List<DevPlan.DevNode> waiting = new ArrayList<>(plan.nodes());
+            List<DevClusterSpec.DevNode> waiting = new ArrayList<>(plan.nodes());
             while (!waiting.isEmpty()) {
-                waiting.removeIf(node -> DevPlan.DevNode.mode(node.clientPort()) != null);
-                DevPlan.DevNode dead = waiting.isEmpty() ? null : ends.poll(POLL_MS, TimeUnit.MILLISECONDS);
+                waiting.removeIf(node -> DevClusterSpec.DevNode.mode(node.clientPort()) != null);
+                DevClusterSpec.DevNode dead = waiting.isEmpty() ? null : ends.poll(POLL_MS, TimeUnit.MILLISECONDS);
                 if (dead != null) {
                     say(lastWords(dead));
                     return false;
                 }
                 if (!waiting.isEmpty() && System.nanoTime() > giveUp) {
-                    DevPlan.DevNode late = waiting.get(0);
+                    DevClusterSpec.DevNode late = waiting.get(0);
                     say("server " + late.id() + " is not ready after " + TimeUnit.NANOSECONDS.toSeconds(START_NANOS_MAX)
                             + " s; see " + late.logFile());
                     return false;
@@ -262,7 +262,7 @@ public final class DevCommand extends ClientCommand {
             return true;
         }
 
-        private void start(DevPlan.DevNode node) {
+        private void start(DevClusterSpec.DevNode node) {
             lock.lock();
             try {
                 if (stopping) {
@@ -291,7 +291,7 @@ public final class DevCommand extends ClientCommand {
         /** Starts nodes again that die, unless they lived only for a moment. Returns when no node is left. */
         void watch() throws InterruptedException {
             while (running.values().stream().anyMatch(r -> r.process().isAlive()) || !ends.isEmpty()) {
-                DevPlan.DevNode dead = ends.take();
+                DevClusterSpec.DevNode dead = ends.take();
                 Running was = running.get(dead);
                 if (was == null || stopping) {
                     return;
@@ -305,7 +305,7 @@ public final class DevCommand extends ClientCommand {
             }
         }
 
-        private String lastWords(DevPlan.DevNode node) {
+        private String lastWords(DevClusterSpec.DevNode node) {
             Running was = running.get(node);
             String code = was == null ? "" : " with exit code " + was.process().exitValue();
             String words = lastError(node);
@@ -314,7 +314,7 @@ public final class DevCommand extends ClientCommand {
         }
 
         /** The last line that the node has logged at level ERROR. */
-        private static @Nullable String lastError(DevPlan.DevNode node) {
+        private static @Nullable String lastError(DevClusterSpec.DevNode node) {
             try {
                 List<String> lines = Files.readAllLines(node.logFile(), StandardCharsets.UTF_8);
                 for (int i = lines.size() - 1; i >= Math.max(0, lines.size() - 20); i--) {

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param file our YAML or a zoo.cfg; null for none
  * @param settings the settings that were given as flags
  * @param parent the server stops when the process with this id has ended; null for none
- * @param rehearse whether to run a {@link ServerRun.ClassArchiveRun} first
+ * @param rehearse whether to run a {@link ServerLauncher.ClassArchiveRun} first
  */
 public record ServerArguments(
         @Nullable Path file,

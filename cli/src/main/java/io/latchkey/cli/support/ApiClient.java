@@ -4,8 +4,8 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.latchkey.certificates.HandshakeTrouble;
-import io.latchkey.cli.support.SignInOptions.SignInProof;
+import io.latchkey.certificates.TlsHandshakeDiagnostics;
+import io.latchkey.cli.support.CredentialOptions.SignInProof;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
@@ -27,7 +27,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.Nullable;
 
-/** Asks the HTTP API of the first node that can be reached. Every failure is a {@link CliFailure}. */
+/** Asks the HTTP API of the first node that can be reached. Every failure is a {@link CliException}. */
 public final class ApiClient {
     public static final ObjectMapper JSON = new ObjectMapper();
     private static final String ROOT = "/api/v1";
@@ -132,7 +132,7 @@ public final class ApiClient {
             throws InterruptedException {
         try {
             return send(nodes, method, path, headers, body);
-        } catch (NotAllowed.SignInRequired e) {
+        } catch (AccessDeniedException.SignInRequired e) {
             String key = e.keyOfTheNode();
             if (key == null || !method.equals("GET")) {
                 throw e;
@@ -148,7 +148,7 @@ public final class ApiClient {
             throws InterruptedException {
         boolean question = method.equals("GET");
         URI last = nodes.get(nodes.size() - 1);
-        CliFailure trouble = new CliFailure(ExitCode.UNAVAILABLE, nobody(nodes));
+        CliException trouble = new CliException(ExitCode.UNAVAILABLE, nobody(nodes));
         for (URI node : nodes) {
             Duration wait = question && !node.equals(last) ? ANSWER_OR_NEXT : ANSWER;
             HttpRequest.Builder request = request(node, path)
@@ -161,16 +161,16 @@ public final class ApiClient {
             try {
                 return answer(node, exchange.send(http, request, wait));
             } catch (SSLHandshakeException e) {
-                trouble = new CliFailure(ExitCode.UNAVAILABLE, untrusted(node, e));
+                trouble = new CliException(ExitCode.UNAVAILABLE, untrusted(node, e));
                 continue; // the request was not sent yet
             } catch (HttpConnectTimeoutException e) {
-                trouble = new CliFailure(ExitCode.UNAVAILABLE, "timed out connecting to " + node);
+                trouble = new CliException(ExitCode.UNAVAILABLE, "timed out connecting to " + node);
                 continue;
             } catch (ConnectException e) {
                 if (node.equals(nodes.get(0))
                         && e.getCause() instanceof ConnectException cause
                         && cause.getCause() instanceof UnresolvedAddressException) {
-                    trouble = new CliFailure(
+                    trouble = new CliException(
                             ExitCode.UNAVAILABLE, "cannot resolve host " + node.getHost() + " of " + node);
                 }
                 continue; // tries the next node; an error of a node that was reached is more useful than this one
@@ -180,7 +180,7 @@ public final class ApiClient {
                 trouble = unknown(
                         question,
                         "connection to " + node + " was lost (" + e.getMessage() + ")" + otherScheme(node, e));
-            } catch (CliFailure e) {
+            } catch (CliException e) {
                 trouble = e;
             }
             if (!question || trouble.exitCode() != ExitCode.UNAVAILABLE) {
@@ -201,8 +201,8 @@ public final class ApiClient {
                 : "";
     }
 
-    private static CliFailure unknown(boolean question, String why) {
-        return new CliFailure(
+    private static CliException unknown(boolean question, String why) {
+        return new CliException(
                 ExitCode.UNAVAILABLE,
                 question ? why : why + "; the change may have been applied, so check before retrying");
     }
@@ -224,13 +224,13 @@ public final class ApiClient {
 
     /** Why there is no connection by TLS. */
     static String untrusted(URI node, SSLHandshakeException failure) {
-        String why = "TLS handshake with " + node + " failed (" + HandshakeTrouble.why(failure) + ")";
+        String why = "TLS handshake with " + node + " failed (" + TlsHandshakeDiagnostics.why(failure) + ")";
         return why.contains(REFUSED) ? why + refusedBy("http.tlsAuthority") : why + whatHelps(why);
     }
 
     /** What to do when a command has refused what the server shows. */
     public static String whatHelps(String why) {
-        return why.contains(HandshakeTrouble.SHOWN_EXPIRED)
+        return why.contains(TlsHandshakeDiagnostics.SHOWN_EXPIRED)
                 ? "; replace the certificate file on the server, which reloads it automatically"
                 : "; pass the CA certificate with --ca FILE, and use a host name listed in the server's certificate";
     }
@@ -257,24 +257,24 @@ public final class ApiClient {
         try {
             return JSON.readTree(text);
         } catch (JsonProcessingException e) {
-            throw new CliFailure(response.uri() + " returned status " + response.statusCode()
+            throw new CliException(response.uri() + " returned status " + response.statusCode()
                     + " with a body that is not JSON; check that it is a Latchkey server");
         }
     }
 
     /** Turns an RFC 9457 problem into the failure of a command. */
-    static CliFailure refusal(URI node, int status, JsonNode problem) {
+    static CliException refusal(URI node, int status, JsonNode problem) {
         String detail = problem.path("detail").asText(problem.path("title").asText("HTTP " + status));
         if (status == 401 && problem.path("type").asText().endsWith(":sign-in-required")) {
-            return new NotAllowed.SignInRequired(
+            return new AccessDeniedException.SignInRequired(
                     node, detail, problem.path("keyFile").asText());
         } else if (status == 401) {
             // who writes requests himself is told how to send it
             String told = detail.replace(": send it as Authorization: Bearer KEY, or ", ": ");
-            return new NotAllowed(told, node, problem.path("keyFile").asText());
+            return new AccessDeniedException(told, node, problem.path("keyFile").asText());
         }
         if (status == 403) {
-            return new NotAllowed(detail);
+            return new AccessDeniedException(detail);
         }
         if (problem.has("longestMs")) {
             return tokenOutlivesProof(problem.path("longestMs").asLong());
@@ -286,14 +286,14 @@ public final class ApiClient {
             case 502, 503, 504 -> ExitCode.UNAVAILABLE;
             default -> ExitCode.FAILED;
         };
-        return new CliFailure(exitCode, otherScheme ? node + ": " + detail : detail);
+        return new CliException(exitCode, otherScheme ? node + ": " + detail : detail);
     }
 
     /** A new token would live longer than the one by which its maker came. */
-    private static CliFailure tokenOutlivesProof(long longestMs) {
+    private static CliException tokenOutlivesProof(long longestMs) {
         long hours = TimeUnit.MILLISECONDS.toHours(longestMs);
         String longest = hours > 0 ? hours + "h" : TimeUnit.MILLISECONDS.toSeconds(longestMs) + "s";
-        return new CliFailure(
+        return new CliException(
                 ExitCode.CONFLICT,
                 "a token cannot outlive the token that creates it; use --expires " + longest + " or less");
     }

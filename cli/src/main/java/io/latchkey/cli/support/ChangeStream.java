@@ -123,7 +123,7 @@ public final class ChangeStream {
         try {
             answered.get(ANSWER.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
-            if (root(e) instanceof CliFailure refused && refused.exitCode() != ExitCode.UNAVAILABLE) {
+            if (root(e) instanceof CliException refused && refused.exitCode() != ExitCode.UNAVAILABLE) {
                 throw refused;
             }
             throw e;
@@ -149,7 +149,7 @@ public final class ChangeStream {
                 });
     }
 
-    private static CliFailure refusal(URI asked, int status, String body) {
+    private static CliException refusal(URI asked, int status, String body) {
         try {
             return ApiClient.refusal(asked, status, ApiClient.JSON.readTree(body));
         } catch (JsonProcessingException e) {
@@ -193,7 +193,7 @@ public final class ChangeStream {
                                 : asked + ": " + cause.getMessage();
         boolean lastNode = node == client.nodes.size() - 1;
         if (!everConnected && lastNode && System.nanoTime() - beginNanos >= lookNanos) {
-            throw new CliFailure(ExitCode.UNAVAILABLE, trouble);
+            throw new CliException(ExitCode.UNAVAILABLE, trouble);
         }
         return trouble;
     }
@@ -203,7 +203,7 @@ public final class ChangeStream {
         while (root.getCause() != null
                 && !(root instanceof ConnectException
                         || root instanceof SSLHandshakeException
-                        || root instanceof CliFailure)) {
+                        || root instanceof CliException)) {
             root = root.getCause();
         }
         return root;
@@ -221,7 +221,7 @@ public final class ChangeStream {
         try {
             return ApiClient.JSON.readTree(event.data());
         } catch (JsonProcessingException e) {
-            throw new CliFailure("the server sent an event that is not valid JSON: " + event.data());
+            throw new CliException("the server sent an event that is not valid JSON: " + event.data());
         }
     }
 
@@ -324,7 +324,7 @@ public final class ChangeStream {
 
         private void append(String value) {
             if (data.length() + value.length() > DATA_CHARACTERS_MAX) {
-                throw new CliFailure("the server sent an event longer than " + DATA_CHARACTERS_MAX + " characters");
+                throw new CliException("the server sent an event longer than " + DATA_CHARACTERS_MAX + " characters");
             }
             if (any) {
                 data.append('\n');

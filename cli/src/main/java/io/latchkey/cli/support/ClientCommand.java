@@ -1,7 +1,7 @@
 package io.latchkey.cli.support;
 
-import io.latchkey.cli.support.SignInOptions.SecretFile;
-import io.latchkey.cli.support.SignInOptions.SignInProof;
+import io.latchkey.cli.support.CredentialOptions.SecretFile;
+import io.latchkey.cli.support.CredentialOptions.SignInProof;
 import io.latchkey.server.ProcessContext;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -52,7 +52,7 @@ public abstract class ClientCommand implements Callable<Integer> {
     public final Integer call() {
         try {
             return run();
-        } catch (CliFailure e) {
+        } catch (CliException e) {
             say(e.getMessage() + (e.exitCode() == ExitCode.NOT_FOUND ? whereToLook() : ""));
             return e.exitCode();
         } catch (IOException e) {
@@ -105,13 +105,13 @@ public abstract class ClientCommand implements Callable<Integer> {
     /**
      * Asks the person at the terminal.
      *
-     * @throws CliFailure if the answer is not yes
+     * @throws CliException if the answer is not yes
      */
     protected final void confirm(String question) {
         say(question + " Type 'yes' to confirm:");
         Scanner answer = new Scanner(context().stdin(), StandardCharsets.UTF_8);
         if (!answer.hasNextLine() || !answer.nextLine().strip().equals("yes")) {
-            throw new CliFailure("not confirmed, so nothing was changed; type 'yes' or pass --yes");
+            throw new CliException("not confirmed, so nothing was changed; type 'yes' or pass --yes");
         }
     }
 
@@ -172,13 +172,13 @@ public abstract class ClientCommand implements Callable<Integer> {
         private List<String> urls = List.of(DEFAULT_API);
 
         @Mixin
-        private final SignInOptions signIn;
+        private final CredentialOptions signIn;
 
         public ApiOptions() {
-            this(new SignInOptions.Usual());
+            this(new CredentialOptions.Usual());
         }
 
-        public ApiOptions(SignInOptions signIn) {
+        public ApiOptions(CredentialOptions signIn) {
             this.signIn = signIn;
         }
 
@@ -195,7 +195,7 @@ public abstract class ClientCommand implements Callable<Integer> {
         /** @param keptLogins whether these count where there is no proof */
         private ApiClient client(List<URI> nodes, @Nullable SignInProof proof, boolean keptLogins) {
             return client(nodes, node -> {
-                KeptLogins.Login kept =
+                TokenStore.Login kept =
                         proof == null && keptLogins ? signIn.logins().of(node) : null;
                 return kept == null ? proof : SignInProof.token(kept.token());
             });
@@ -230,19 +230,19 @@ public abstract class ClientCommand implements Callable<Integer> {
             return nodes.stream()
                     .map(signIn.logins()::of)
                     .filter(login -> login != null && login.authority() != null)
-                    .map(KeptLogins.Login::authority)
+                    .map(TokenStore.Login::authority)
                     .findFirst()
                     .orElse(null);
         }
 
-        public SignInOptions signIn() {
+        public CredentialOptions signIn() {
             return signIn;
         }
 
         /** All nodes that were named. */
         public List<URI> nodes() {
-            if (urls.stream().anyMatch(url -> url.startsWith(OtherPort.OF_CLIENTS))) {
-                urls = OtherPort.apis(urls, signIn.tls(signIn.authority()));
+            if (urls.stream().anyMatch(url -> url.startsWith(PortDiscovery.OF_CLIENTS))) {
+                urls = PortDiscovery.apis(urls, signIn.tls(signIn.authority()));
             }
             return nodes(urls);
         }
@@ -275,8 +275,8 @@ public abstract class ClientCommand implements Callable<Integer> {
             return url.replaceFirst("^((?:[A-Za-z]+:/*)?)[^/?#]*@", "$1");
         }
 
-        private static CliFailure wrong(String text) {
-            return new CliFailure(
+        private static CliException wrong(String text) {
+            return new CliException(
                     ExitCode.USAGE,
                     "invalid HTTP API URL '" + withoutPassword(text) + "'; expected a URL such as " + DEFAULT_API);
         }

@@ -49,14 +49,14 @@ public record KeyName(String namespace, String key) {
         return new KeyName(namespace, slash < 0 ? "" : path.substring(slash + 1));
     }
 
-    private static CliFailure strayed(String text) {
+    private static CliException strayed(String text) {
         String path = text.startsWith(ROOT) ? text.substring(ROOT.length()) : text;
         String clean = path.replaceAll("/+", "/").replaceAll("^/|/$", "");
         return wrong(text, "has an extra slash; use " + (clean.isEmpty() ? "NAMESPACE/KEY" : clean));
     }
 
-    private static CliFailure wrong(String text, String why) {
-        return new CliFailure(ExitCode.USAGE, "'" + text + "' " + why);
+    private static CliException wrong(String text, String why) {
+        return new CliException(ExitCode.USAGE, "'" + text + "' " + why);
     }
 
     /** The path in the API below a collection of the namespace: {@code keys}, {@code history} or {@code rollback}. */

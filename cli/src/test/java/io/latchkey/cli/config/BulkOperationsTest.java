@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.latchkey.cli.CliRun;
-import io.latchkey.cli.OneNode;
+import io.latchkey.cli.EmbeddedServer;
 import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.ExitCode;
 import java.io.IOException;
@@ -28,12 +28,12 @@ class BulkOperationsTest {
     @TempDir
     static Path dir;
 
-    private static OneNode server;
+    private static EmbeddedServer server;
     private static ApiClient api;
 
     @BeforeAll
     static void start() throws Exception {
-        server = new OneNode(dir.resolve("data"));
+        server = new EmbeddedServer(dir.resolve("data"));
         api = new ApiClient(List.of(URI.create(server.api())));
     }
 

@@ -3,7 +3,7 @@ package io.latchkey.cli.config;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.cli.CliRun;
-import io.latchkey.cli.ThreeNodes;
+import io.latchkey.cli.EmbeddedCluster;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.client.ClientOptions;
 import io.latchkey.client.ConfigClient;
@@ -44,7 +44,7 @@ class DeliveryCommandTest {
     @Test
     void each_application_is_counted_wherever_it_is_and_though_a_server_dies() throws Exception {
         List<Application> applications = new ArrayList<>();
-        try (ThreeNodes nodes = new ThreeNodes(dir, Map.of())) {
+        try (EmbeddedCluster nodes = new EmbeddedCluster(dir, Map.of())) {
             applications.add(Application.start(nodes.clients(1) + "," + nodes.clients(2), "shop"));
             applications.add(Application.start(nodes.clients(2) + "," + nodes.clients(1), "pay"));
             applications.add(Application.start(nodes.clients(3) + "," + nodes.clients(1), "mail"));
@@ -77,7 +77,7 @@ class DeliveryCommandTest {
 
     @Test
     void an_unconfirmed_change_succeeds_with_a_warning_unless_strict() throws Exception {
-        try (ThreeNodes nodes = new ThreeNodes(dir, Map.of())) {
+        try (EmbeddedCluster nodes = new EmbeddedCluster(dir, Map.of())) {
             Application shop = Application.start(nodes.clients(1), "shop");
             ConfigView view = shop.view();
             view.onChange(change -> {
@@ -129,7 +129,7 @@ class DeliveryCommandTest {
 
     @Test
     void a_change_is_tried_on_some_first() throws Exception {
-        try (ThreeNodes nodes = new ThreeNodes(dir, Map.of())) {
+        try (EmbeddedCluster nodes = new EmbeddedCluster(dir, Map.of())) {
             Application shop = Application.start(nodes.clients(), "shop");
             String api = nodes.api();
             assertThat(CliRun.of("put", "orders/pool.max", "20", "--wait", PATIENCE, "--api", api)

@@ -3,7 +3,7 @@ package io.latchkey.cli.config;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.cli.CliRun;
-import io.latchkey.cli.OneNode;
+import io.latchkey.cli.EmbeddedServer;
 import io.latchkey.cli.support.ExitCode;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +19,7 @@ class FormatCommandsTest {
     void what_is_no_document_is_refused_unless_it_is_meant() throws Exception {
         String broken =
                 Files.writeString(dir.resolve("app.yaml"), "a: 1\n b: 2").toString();
-        try (OneNode server = new OneNode(dir.resolve("data"))) {
+        try (EmbeddedServer server = new EmbeddedServer(dir.resolve("data"))) {
             CliRun refused = server.run("put", "orders/app.yaml", "--file", broken);
             assertThat(refused.err()).contains("'app.yaml' is not valid YAML: line 2, column 3", "--force");
             assertThat(server.run("put", "orders/app.yaml", "--file", broken, "--force")

@@ -3,7 +3,7 @@ package io.latchkey.cli.config;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.cli.CliRun;
-import io.latchkey.cli.OneNode;
+import io.latchkey.cli.EmbeddedServer;
 import io.latchkey.cli.support.ExitCode;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
@@ -21,11 +21,11 @@ class RecursiveRmTest {
     @TempDir
     static Path dir;
 
-    private static OneNode server;
+    private static EmbeddedServer server;
 
     @BeforeAll
     static void start() throws Exception {
-        server = new OneNode(dir.resolve("data"));
+        server = new EmbeddedServer(dir.resolve("data"));
     }
 
     @AfterAll

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.latchkey.cli.CliRun;
-import io.latchkey.cli.OneNode;
+import io.latchkey.cli.EmbeddedServer;
 import io.latchkey.cli.support.ExitCode;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,11 +19,11 @@ class BackupKeysTest {
     @TempDir
     static Path dir;
 
-    private static OneNode server;
+    private static EmbeddedServer server;
 
     @BeforeAll
     static void start() throws Exception {
-        server = new OneNode(dir.resolve("data"));
+        server = new EmbeddedServer(dir.resolve("data"));
     }
 
     @AfterAll

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.latchkey.cli.data.ServerDataOptions.Place;
 import io.latchkey.cli.data.ServerDataOptions.Service;
-import io.latchkey.cli.support.CliFailure;
+import io.latchkey.cli.support.CliException;
 import io.latchkey.server.ProcessContext;
 import java.io.IOException;
 import java.io.InputStream;
@@ -71,7 +71,7 @@ class ServerDataOptionsTest {
     void a_directory_around_that_of_the_service_is_refused() throws Exception {
         install("  dir: data\n");
         assertThatThrownBy(() -> find("--data-dir", home.toString()))
-                .isInstanceOf(CliFailure.class)
+                .isInstanceOf(CliException.class)
                 .hasMessageContaining("would not read " + home)
                 .hasMessageContaining("pass --data-dir " + home + "/data");
         install("  dir: /elsewhere\n");
@@ -96,7 +96,7 @@ class ServerDataOptionsTest {
         install("  dir: data\n");
         Files.createDirectories(here.resolve("data/snapshots"));
         assertThatThrownBy(this::find)
-                .isInstanceOf(CliFailure.class)
+                .isInstanceOf(CliException.class)
                 .hasMessageContaining(home + "/data")
                 .hasMessageContaining(here + "/data")
                 .hasMessageContaining("--data-dir DIR");
@@ -155,7 +155,7 @@ class ServerDataOptionsTest {
     void a_service_of_which_not_all_is_known_is_no_reason_to_guess() throws Exception {
         install("  dir: data\n");
         systemd("env LATCHKEY_DATA_DIR=/srv latchkey server --config " + installed);
-        assertThatThrownBy(this::find).isInstanceOf(CliFailure.class).hasMessageContaining("--data-dir DIR");
+        assertThatThrownBy(this::find).isInstanceOf(CliException.class).hasMessageContaining("--data-dir DIR");
         systemd("latchkey server", "Environment=[unprintable]");
         assertThatThrownBy(this::find).hasMessageContaining("environment").hasMessageContaining("--data-dir DIR");
         assertThat(find("--data-dir", "/typed").dataDir()).isEqualTo(Path.of("/typed"));
@@ -173,14 +173,14 @@ class ServerDataOptionsTest {
     void a_unit_that_systemd_expands_at_startup_requires_an_explicit_directory(String options, String property)
             throws Exception {
         systemd("latchkey server " + options, property);
-        assertThatThrownBy(this::find).isInstanceOf(CliFailure.class).hasMessageContaining("--data-dir DIR");
+        assertThatThrownBy(this::find).isInstanceOf(CliException.class).hasMessageContaining("--data-dir DIR");
         assertThat(find("--data-dir", "/typed").dataDir()).isEqualTo(Path.of("/typed"));
     }
 
     @Test
     void settings_that_can_not_be_read_are_no_reason_to_guess() throws Exception {
         install("  dri: data\n");
-        assertThatThrownBy(this::find).isInstanceOf(CliFailure.class).hasMessageContaining("dri");
+        assertThatThrownBy(this::find).isInstanceOf(CliException.class).hasMessageContaining("dri");
     }
 
     @Test

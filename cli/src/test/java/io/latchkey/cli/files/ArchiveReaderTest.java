@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.latchkey.cli.support.CliFailure;
+import io.latchkey.cli.support.CliException;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.Charset;
@@ -39,7 +39,7 @@ class ArchiveReaderTest {
 
     private Map<String, String> read(Charset names, Map<String, String> files) throws IOException {
         Map<String, String> values = new TreeMap<>();
-        GivenFiles.read(zip(names, files))
+        InputFiles.read(zip(names, files))
                 .values("a")
                 .forEach((key, value) -> values.put(key, new String(value, UTF_8)));
         return values;
@@ -69,8 +69,8 @@ class ArchiveReaderTest {
     @ValueSource(strings = {"../a", "a/../../b", "/etc/a", "C:\\a", "..\\a"})
     void paths_that_lead_out_are_refused(String path) throws IOException {
         Path file = zip(UTF_8, Map.of(path, "1"));
-        assertThatThrownBy(() -> GivenFiles.read(file))
-                .isInstanceOf(CliFailure.class)
+        assertThatThrownBy(() -> InputFiles.read(file))
+                .isInstanceOf(CliException.class)
                 .hasMessageContaining("points outside the archive");
     }
 
@@ -78,11 +78,11 @@ class ArchiveReaderTest {
     void a_bomb_is_not_unpacked() throws IOException {
         Path file = zip(UTF_8, Map.of("a", "0".repeat(50_000_000)));
         assertThat(Files.size(file)).isLessThan(60_000);
-        assertThatThrownBy(() -> GivenFiles.read(file))
-                .isInstanceOf(CliFailure.class)
+        assertThatThrownBy(() -> InputFiles.read(file))
+                .isInstanceOf(CliException.class)
                 .hasMessageContaining("1000000 bytes");
-        assertThatThrownBy(() -> GivenFiles.read(Files.writeString(dir.resolve("b.zip"), "no archive")))
-                .isInstanceOf(CliFailure.class)
+        assertThatThrownBy(() -> InputFiles.read(Files.writeString(dir.resolve("b.zip"), "no archive")))
+                .isInstanceOf(CliException.class)
                 .hasMessageContaining("zip archive");
     }
 }

@@ -3,7 +3,7 @@ package io.latchkey.cli.files;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.cli.CliRun;
-import io.latchkey.cli.OneNode;
+import io.latchkey.cli.EmbeddedServer;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.server.settings.Settings;
 import java.nio.file.Files;
@@ -23,13 +23,13 @@ class ReviewedFilesTest {
     @TempDir
     private static Path dir;
 
-    private static OneNode server;
+    private static EmbeddedServer server;
     private static Path password;
     private static Path files;
 
     @BeforeAll
     static void start() throws Exception {
-        server = new OneNode(
+        server = new EmbeddedServer(
                 dir.resolve("data"), Map.of(Settings.HTTP_ADMIN_KEY, KEY, Settings.HTTP_PASSWORD_ROUNDS, "10000"));
         password = Files.writeString(dir.resolve("password"), "correct horse\n");
         Path key = Files.writeString(dir.resolve("key"), KEY + "\n");

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.latchkey.cli.CliRun;
-import io.latchkey.cli.OneNode;
-import io.latchkey.cli.support.CliFailure;
+import io.latchkey.cli.EmbeddedServer;
+import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.server.settings.Settings;
 import java.io.BufferedReader;
@@ -58,7 +58,7 @@ class SyncCommandTest {
         Path conf = Files.createDirectories(dir.resolve("conf"));
         Files.writeString(conf.resolve("mine"), "of somebody else");
         ExecutorService background = Executors.newSingleThreadExecutor();
-        OneNode server = new OneNode(dir.resolve("data"));
+        EmbeddedServer server = new EmbeddedServer(dir.resolve("data"));
         int port = Integer.parseInt(server.api().replaceAll(".*:", ""));
         try {
             server.done("put", "web/site.conf", "one");
@@ -81,7 +81,7 @@ class SyncCommandTest {
             assertThat(Files.readString(conf.resolve("new.conf"))).isEqualTo("new");
 
             server.close();
-            try (OneNode again = new OneNode(dir.resolve("data"), port)) {
+            try (EmbeddedServer again = new EmbeddedServer(dir.resolve("data"), port)) {
                 again.done("rm", "web/more/a.conf");
                 line(runs);
                 assertThat(conf.resolve("more")).doesNotExist();
@@ -98,7 +98,7 @@ class SyncCommandTest {
     @Test
     void once_it_writes_and_ends_and_knows_its_files_again() throws Exception {
         Path conf = dir.resolve("conf");
-        try (OneNode server = new OneNode(dir.resolve("data"))) {
+        try (EmbeddedServer server = new EmbeddedServer(dir.resolve("data"))) {
             server.done("put", "web/a", "1");
             server.done("put", "web/b", "1");
             String[] once = {"sync", "web", conf.toString(), "--once"};
@@ -141,7 +141,7 @@ class SyncCommandTest {
     @Test
     void a_key_whose_name_is_taken_stops_nothing() throws Exception {
         Path conf = dir.resolve("conf");
-        try (OneNode server = new OneNode(dir.resolve("data"))) {
+        try (EmbeddedServer server = new EmbeddedServer(dir.resolve("data"))) {
             for (String key : List.of("a", ".latchkey-sync.json", "b/.latchkey-sync.lock", "b/.value")) {
                 server.done("put", "web/" + key, "1");
             }
@@ -164,8 +164,8 @@ class SyncCommandTest {
         Path password = Files.writeString(dir.resolve("password"), "correct horse\n");
         Path token = dir.resolve("token");
         ExecutorService background = Executors.newSingleThreadExecutor();
-        try (OneNode server =
-                new OneNode(dir.resolve("data"), ownKey ? Map.of() : Map.of(Settings.HTTP_ADMIN_KEY, secret))) {
+        try (EmbeddedServer server =
+                new EmbeddedServer(dir.resolve("data"), ownKey ? Map.of() : Map.of(Settings.HTTP_ADMIN_KEY, secret))) {
             server.done("put", "web/site.conf", "one");
             Future<CliRun> sync = background.submit(() -> CliRun.of(
                     "sync",
@@ -213,7 +213,7 @@ class SyncCommandTest {
         Path data = dir.resolve("data");
         Path backup = dir.resolve("backup");
         ExecutorService background = Executors.newFixedThreadPool(2);
-        OneNode server = new OneNode(data);
+        EmbeddedServer server = new EmbeddedServer(data);
         int port = Integer.parseInt(server.api().replaceAll(".*:", ""));
         try {
             server.done("put", "web/site.conf", "good");
@@ -231,13 +231,13 @@ class SyncCommandTest {
             CliRun restored = CliRun.of("restore", backup.toString(), "--replace", "--data-dir", data.toString());
             assertThat(restored.exitCode()).as(restored.err()).isZero();
             if (newWrites > 0) {
-                try (OneNode elsewhere = new OneNode(data)) {
+                try (EmbeddedServer elsewhere = new EmbeddedServer(data)) {
                     for (int i = 0; i < newWrites; i++) {
                         elsewhere.done("put", "other/key", "v" + i);
                     }
                 }
             }
-            try (OneNode again = new OneNode(data, port)) {
+            try (EmbeddedServer again = new EmbeddedServer(data, port)) {
                 assertThat(line(runs)).isEqualTo("ran");
                 assertThat(Files.readString(conf.resolve("site.conf"))).isEqualTo("good");
                 assertThat(conf.resolve("late.conf")).doesNotExist();
@@ -270,7 +270,7 @@ class SyncCommandTest {
         try {
             assertThat(holder.inputReader().readLine()).isEqualTo("taken");
             assertThatThrownBy(() -> SyncCommand.FolderLock.take(folder, said -> {}))
-                    .isInstanceOf(CliFailure.class)
+                    .isInstanceOf(CliException.class)
                     .hasMessageContaining("process " + holder.pid() + " since ");
         } finally {
             holder.destroyForcibly().waitFor();
@@ -327,7 +327,7 @@ class SyncCommandTest {
         Path runs = pipe("runs");
         Path conf = Files.createSymbolicLink(dir.resolve("conf"), Files.createDirectory(dir.resolve("elsewhere")));
         ExecutorService background = Executors.newSingleThreadExecutor();
-        try (OneNode server = new OneNode(dir.resolve("data"))) {
+        try (EmbeddedServer server = new EmbeddedServer(dir.resolve("data"))) {
             server.done("put", "web/site.conf", "one");
             background.submit(() ->
                     CliRun.of("sync", "web", conf.toString(), "--api", server.api(), "--exec", "echo ran > " + runs));
@@ -344,7 +344,7 @@ class SyncCommandTest {
     void one_key_may_be_one_file() throws Exception {
         Path file = Files.writeString(dir.resolve("app.yaml"), "by the installation");
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r-----"));
-        try (OneNode server = new OneNode(dir.resolve("data"))) {
+        try (EmbeddedServer server = new EmbeddedServer(dir.resolve("data"))) {
             server.done("put", "web/conf/app.yaml", "a: 1");
             server.done("put", "web/conf/other.yaml", "b: 1");
             String[] once = {"sync", "web/conf/app.yaml", file.toString(), "--once", "--exec", "exit 3"};

@@ -180,7 +180,7 @@ class ServerArgumentsTest {
     void a_configuration_that_is_wrong_ends_in_the_same_words_either_way(String options) {
         String[] args = ("server " + options).split(" ", -1);
         StringWriter shortly = new StringWriter();
-        Integer code = ServerRun.plainly(context, new PrintWriter(shortly), args);
+        Integer code = ServerLauncher.plainly(context, new PrintWriter(shortly), args);
         StringWriter wholly = new StringWriter();
         int wholeCode = whole.setErr(new PrintWriter(wholly)).execute(args);
         assertThat(code).isEqualTo(wholeCode).isEqualTo(ExitCode.USAGE);

@@ -23,7 +23,8 @@ class ZooKeeperDataTest {
     Path dir;
 
     private String problem() throws IOException {
-        return ServerRun.ZooKeeperData.problem(dir.resolve("data"), dir.resolve("log"), dir.resolve("log/journal"));
+        return ServerLauncher.ZooKeeperData.problem(
+                dir.resolve("data"), dir.resolve("log"), dir.resolve("log/journal"));
     }
 
     private void make(String file) throws IOException {
@@ -72,7 +73,7 @@ class ZooKeeperDataTest {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             ProcessContext context = new ProcessContext(
                     Map.of(), "ann", dir, InputStream.nullInputStream(), List.of("no-such-java"), action -> {});
-            Integer code = ServerRun.plainly(
+            Integer code = ServerLauncher.plainly(
                     context,
                     new PrintWriter(said),
                     "server",

@@ -107,7 +107,7 @@ class ApiClientTest {
         assertThat(client().get("/locks")).isEmpty();
         assertThatThrownBy(() -> new ApiClient(List.of(uri(troubled))).get("/locks"))
                 .hasMessage(uri(troubled) + ": this port requires TLS")
-                .extracting(failure -> ((CliFailure) failure).exitCode())
+                .extracting(failure -> ((CliException) failure).exitCode())
                 .isEqualTo(ExitCode.UNAVAILABLE);
     }
 

@@ -279,11 +279,11 @@ public record CertificateFile(String name, byte[] content) {
          */
         static PrivateKey of(FilePart part, @Nullable String password, byte @Nullable [] curve) throws IOException {
             byte[] bytes = part.headers().getOrDefault("Proc-Type", "").contains("ENCRYPTED")
-                    ? KeyEncryption.open(part.headers().getOrDefault("DEK-Info", ""), part.bytes(), password)
+                    ? PrivateKeyDecryptor.open(part.headers().getOrDefault("DEK-Info", ""), part.bytes(), password)
                     : part.bytes();
             return switch (part.label()) {
                 case FilePart.KEY -> key(bytes);
-                case FilePart.ENCRYPTED_KEY -> key(KeyEncryption.open(bytes, password));
+                case FilePart.ENCRYPTED_KEY -> key(PrivateKeyDecryptor.open(bytes, password));
                 case FilePart.RSA_KEY -> key(pkcs8(RSA_ID, NO_PARAMETERS, bytes));
                 case FilePart.EC_KEY -> key(pkcs8(EC_ID, curve(bytes, curve), bytes));
                 default -> throw new IOException("it contains " + part);

@@ -1,9 +1,9 @@
 package io.latchkey.server.audit;
 
-import io.latchkey.server.common.Attention;
+import io.latchkey.server.common.ActiveAlerts;
 import io.latchkey.server.common.WorkerPool;
-import io.latchkey.zab.platform.BusyFiles;
-import io.latchkey.zab.platform.Rights;
+import io.latchkey.zab.platform.FilePermissions;
+import io.latchkey.zab.platform.RetryingFileOps;
 import io.latchkey.zab.tree.DataTree;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -33,7 +33,7 @@ import org.slf4j.LoggerFactory;
  * separate. While the server is down, the file may be moved away too. So the server writes by a second name of the same
  * file, which stays where it is. Only a file that was emptied says nothing: for that, the last line is kept once more.
  */
-public final class AuditFile implements AuditCourier.Receiver {
+public final class AuditFile implements AuditForwarder.Receiver {
     private static final Logger log = LoggerFactory.getLogger(AuditFile.class);
 
     /** Longer than any line. */
@@ -50,10 +50,10 @@ public final class AuditFile implements AuditCourier.Receiver {
     /** Has the line that was written last. */
     private final Path position;
 
-    private final Attention attention;
+    private final ActiveAlerts attention;
 
     /** @param attention is told for how long the file can't be written, from the start on */
-    public AuditFile(Vertx vertx, Path file, Attention attention) {
+    public AuditFile(Vertx vertx, Path file, ActiveAlerts attention) {
         this.vertx = vertx;
         this.file = file;
         this.last = file.resolveSibling("." + file.getFileName() + ".last");
@@ -79,7 +79,7 @@ public final class AuditFile implements AuditCourier.Receiver {
     }
 
     private void succeeded() {
-        if (attention.over(Attention.AUDIT_FILE)) {
+        if (attention.over(ActiveAlerts.AUDIT_FILE)) {
             log.info("writing the audit log to {} has resumed", file);
         }
     }
@@ -91,7 +91,7 @@ public final class AuditFile implements AuditCourier.Receiver {
                 : why instanceof NoSuchFileException ? "the directory does not exist" : why.toString();
         String what = "cannot write the audit log to " + file + ": " + reason
                 + "; retrying for as long as the servers retain the records";
-        if (attention.lasts(Attention.AUDIT_FILE, what)) {
+        if (attention.lasts(ActiveAlerts.AUDIT_FILE, what)) {
             log.warn("{}", what);
         }
     }
@@ -161,9 +161,9 @@ public final class AuditFile implements AuditCourier.Receiver {
         try {
             if (!Files.exists(last) || !Files.isSameFile(file, last)) {
                 Path next = file.resolveSibling("." + file.getFileName() + ".next");
-                BusyFiles.delete(next);
+                RetryingFileOps.delete(next);
                 Files.createLink(next, file.toRealPath());
-                BusyFiles.move(next, last);
+                RetryingFileOps.move(next, last);
             }
             return last;
         } catch (IOException | UnsupportedOperationException e) {
@@ -179,15 +179,15 @@ public final class AuditFile implements AuditCourier.Receiver {
         }
         Path next = file.resolveSibling("." + file.getFileName() + ".next");
         try {
-            BusyFiles.delete(next);
+            RetryingFileOps.delete(next);
             append(next, line);
-            BusyFiles.move(next, position);
-            attention.over(Attention.AUDIT_POSITION);
+            RetryingFileOps.move(next, position);
+            attention.over(ActiveAlerts.AUDIT_POSITION);
             return true;
         } catch (IOException e) {
             String what = "cannot create position files next to " + file + " (" + e
                     + "); after log rotation, records may be missing or duplicated";
-            if (attention.lasts(Attention.AUDIT_POSITION, what)) {
+            if (attention.lasts(ActiveAlerts.AUDIT_POSITION, what)) {
                 log.warn("{}", what);
             }
             return false;
@@ -205,6 +205,6 @@ public final class AuditFile implements AuditCourier.Receiver {
 
     /** Of a new file: it tells who did what from where, to the server's user and group alone. */
     private static FileAttribute<?>[] rights(Path file) throws IOException {
-        return Rights.of(file, "rw-r-----");
+        return FilePermissions.of(file, "rw-r-----");
     }
 }

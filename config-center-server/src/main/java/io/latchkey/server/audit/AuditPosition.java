@@ -1,6 +1,6 @@
 package io.latchkey.server.audit;
 
-import io.latchkey.server.security.authz.Provenance;
+import io.latchkey.server.security.authz.RequestAttribution;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
@@ -60,7 +60,7 @@ record AuditPosition(long timeMs, long zxid, long number) {
                 next.zxid(),
                 to,
                 AuditRecord.tell(
-                        Provenance.SERVER,
+                        RequestAttribution.SERVER,
                         "miss",
                         "audit trail",
                         records + " no longer retained",

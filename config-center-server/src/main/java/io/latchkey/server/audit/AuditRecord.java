@@ -1,7 +1,7 @@
 package io.latchkey.server.audit;
 
-import io.latchkey.server.security.authz.Origin;
-import io.latchkey.server.security.authz.Provenance;
+import io.latchkey.server.security.authz.RequestAttribution;
+import io.latchkey.server.security.authz.RequestOrigin;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonArray;
@@ -53,9 +53,9 @@ public record AuditRecord(long timeMs, long zxid, long number, JsonObject told) 
      *
      * @param action one of {@link #ACTIONS}
      * @param result {@code done}, or what happened instead
-     * @param detail what exactly has changed, as {@link AuditRule} says it; empty if the rest says it all
+     * @param detail what exactly has changed, as {@link AuditWriteRule} says it; empty if the rest says it all
      */
-    static JsonObject tell(Provenance by, String action, String target, String result, String detail) {
+    static JsonObject tell(RequestAttribution by, String action, String target, String result, String detail) {
         JsonObject told = new JsonObject()
                 .put("who", by.who())
                 .put("from", by.address())
@@ -64,7 +64,7 @@ public record AuditRecord(long timeMs, long zxid, long number, JsonObject told) 
                 .put("target", target)
                 .put("result", result)
                 .put(DETAIL, detail);
-        Origin origin = by.origin();
+        RequestOrigin origin = by.origin();
         if (!origin.way().isEmpty()) {
             told.put("way", origin.way());
         }
@@ -73,7 +73,7 @@ public record AuditRecord(long timeMs, long zxid, long number, JsonObject told) 
     }
 
     /** The fields of one record for several keys of a namespace. */
-    static JsonObject tell(Provenance by, String action, String namespace, List<String> keys) {
+    static JsonObject tell(RequestAttribution by, String action, String namespace, List<String> keys) {
         // with a slash: "delete config:orders" is about the namespace itself
         return tell(by, action, "config:" + namespace + "/", "done", "").put(KEYS, new JsonArray(keys));
     }
@@ -118,9 +118,9 @@ public record AuditRecord(long timeMs, long zxid, long number, JsonObject told) 
     }
 
     /** Records of earlier releases don't say it. */
-    AuditKind kind() {
-        AuditKind kind = AuditKind.of(text(KIND));
-        return kind == null ? AuditKind.of(this, who -> false) : kind;
+    AuditRetentionClass kind() {
+        AuditRetentionClass kind = AuditRetentionClass.of(text(KIND));
+        return kind == null ? AuditRetentionClass.of(this, who -> false) : kind;
     }
 
     /** The namespace, or the namespace and key, that it is about; null if it is about something else. */

@@ -1,11 +1,11 @@
 package io.latchkey.server.audit;
 
-import io.latchkey.certificates.StoreFile;
-import io.latchkey.server.common.Attention;
+import io.latchkey.certificates.KeyStoreSource;
+import io.latchkey.server.common.ActiveAlerts;
 import io.latchkey.server.common.WorkerPool;
 import io.latchkey.server.peer.PeerAddress;
 import io.latchkey.server.security.tls.ClientTls;
-import io.latchkey.zab.platform.BusyFiles;
+import io.latchkey.zab.platform.RetryingFileOps;
 import io.latchkey.zab.tree.DataTree;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
  * <p>Syslog has no acknowledgments, and writes to a hung collector succeed. Each batch therefore uses its own {@link
  * SyslogExchange} and counts as delivered only after an orderly shutdown. Any other outcome repeats the batch.
  */
-public final class AuditSyslog implements AuditCourier.Receiver {
+public final class AuditSyslog implements AuditForwarder.Receiver {
     private static final Logger log = LoggerFactory.getLogger(AuditSyslog.class);
     private static final String POSITION = "audit-syslog.position";
 
@@ -41,7 +41,7 @@ public final class AuditSyslog implements AuditCourier.Receiver {
     private final Vertx vertx;
     private final Collector collector;
     private final Path position;
-    private final Attention attention;
+    private final ActiveAlerts attention;
     private String machine = "-";
     /** Whether the last batch failed. A successful connection alone must not clear the alert then. */
     private boolean undelivered;
@@ -54,14 +54,14 @@ public final class AuditSyslog implements AuditCourier.Receiver {
      */
     public record Collector(
             PeerAddress address,
-            @Nullable StoreFile certificate,
-            @Nullable StoreFile authority) {}
+            @Nullable KeyStoreSource certificate,
+            @Nullable KeyStoreSource authority) {}
 
     /**
      * @param dataDir where it is kept what was sent
      * @param attention is told for how long the collector can't be reached, from the start on
      */
-    public AuditSyslog(Vertx vertx, Collector collector, Path dataDir, Attention attention) {
+    public AuditSyslog(Vertx vertx, Collector collector, Path dataDir, ActiveAlerts attention) {
         this.vertx = vertx;
         this.collector = collector;
         this.position = dataDir.resolve(POSITION);
@@ -109,7 +109,7 @@ public final class AuditSyslog implements AuditCourier.Receiver {
 
     private void succeeded() {
         undelivered = false;
-        if (attention.over(Attention.AUDIT_SYSLOG)) {
+        if (attention.over(ActiveAlerts.AUDIT_SYSLOG)) {
             log.info("audit log forwarding to {} has resumed", collector.address());
         }
     }
@@ -117,14 +117,14 @@ public final class AuditSyslog implements AuditCourier.Receiver {
     private Path keep(String line) throws IOException {
         Path next = position.resolveSibling(POSITION + ".next");
         Files.writeString(next, line);
-        BusyFiles.move(next, position);
+        RetryingFileOps.move(next, position);
         return position;
     }
 
     private void failed(Throwable why) {
         String what = "cannot forward the audit log to " + collector.address() + ": " + reason(why)
                 + "; retrying for as long as the servers retain the records";
-        if (attention.lasts(Attention.AUDIT_SYSLOG, what)) {
+        if (attention.lasts(ActiveAlerts.AUDIT_SYSLOG, what)) {
             log.warn("{}", what);
         }
     }

@@ -1,6 +1,6 @@
 package io.latchkey.server.audit;
 
-import io.latchkey.server.security.authz.AccessTree;
+import io.latchkey.server.security.authz.AccessStore;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.ZNode;
 import io.vertx.core.json.JsonObject;
@@ -12,16 +12,16 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The records of who did what, as a tree has them: numbered nodes. The newest stand without a gap, and before them
- * those that are kept for longer, see {@link AuditKind}. Any thread may read.
+ * those that are kept for longer, see {@link AuditRetentionClass}. Any thread may read.
  */
 public final class AuditTrail {
     /** How many of the newest are kept, whatever they are about. Earlier releases keep no others. */
     public static final int KEPT = 10_000;
 
-    static final String PATH = AccessTree.ROOT + "/audit";
+    static final String PATH = AccessStore.ROOT + "/audit";
     static final String BELOW = PATH + "/";
     /** Has a queue for each kind: which records are kept beside the newest, the oldest first. */
-    static final String OLDER = AccessTree.ROOT + "/audit-older";
+    static final String OLDER = AccessStore.ROOT + "/audit-older";
 
     private AuditTrail() {}
 

@@ -1,10 +1,10 @@
 package io.latchkey.server.backup;
 
-import io.latchkey.server.replica.Claim;
+import io.latchkey.server.replica.ReservedPath;
 import io.latchkey.zab.codec.FormatException;
 import io.latchkey.zab.codec.TreeFormat;
 import io.latchkey.zab.storage.BackupFile;
-import io.latchkey.zab.storage.Corruption;
+import io.latchkey.zab.storage.CorruptDataException;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.CreateMode;
 import io.latchkey.zab.tree.DataTree;
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A backup: a file with checksums that holds the tree as it was at one zxid. */
 public final class Backup {
-    private static final String PATH = Claim.BACKUP;
+    private static final String PATH = ReservedPath.BACKUP;
 
     private static final List<Acl> READ_ONLY = List.of(new Acl(Acl.READ, Id.ANYONE));
 
@@ -66,7 +66,7 @@ public final class Backup {
         try {
             return BackupFile.read(
                     new SequenceInputStream(new ByteArrayInputStream(start), source), name, TreeFormat::read);
-        } catch (Corruption e) {
+        } catch (CorruptDataException e) {
             String other = otherKind(new String(start, StandardCharsets.ISO_8859_1));
             throw other == null ? e : new IOException(name + " is not a valid backup: " + other, e);
         } catch (FormatException e) {

@@ -3,13 +3,13 @@ package io.latchkey.server.backup;
 import io.latchkey.server.common.WallClock;
 import io.latchkey.server.config.HistoryLimits;
 import io.latchkey.server.config.ReleaseRule;
-import io.latchkey.server.config.Releases;
+import io.latchkey.server.config.ReleaseStore;
 import io.latchkey.server.config.RevisionRule;
-import io.latchkey.server.security.authz.AccessTree;
+import io.latchkey.server.security.authz.AccessStore;
 import io.latchkey.zab.core.Zxid;
 import io.latchkey.zab.tree.DataTree;
-import io.latchkey.zab.tree.NewBeginning;
-import io.latchkey.zab.tree.Restoration;
+import io.latchkey.zab.tree.RestoreMarker;
+import io.latchkey.zab.tree.RestoredTreeFactory;
 import io.latchkey.zab.tree.ZNode;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -22,19 +22,19 @@ import org.jspecify.annotations.Nullable;
  * the same options, so that all servers get the same data.
  */
 public final class BackupRestore {
-    private static final long EPOCHS_AHEAD = NewBeginning.EPOCHS_AHEAD;
+    private static final long EPOCHS_AHEAD = RestoreMarker.EPOCHS_AHEAD;
     /** Clients read a zxid as a signed number, so an epoch has 31 bits; the new ensemble needs some more. */
     private static final long EPOCH_MAX = Integer.MAX_VALUE - EPOCHS_AHEAD;
 
-    private final Progress progress;
+    private final ProgressListener progress;
     private final LongSupplier wallClockMs;
 
     /** @param progress is told how far the restore is */
-    public BackupRestore(Progress progress) {
+    public BackupRestore(ProgressListener progress) {
         this(progress, WallClock::nowMs);
     }
 
-    BackupRestore(Progress progress, LongSupplier wallClockMs) {
+    BackupRestore(ProgressListener progress, LongSupplier wallClockMs) {
         this.progress = progress;
         this.wallClockMs = wallClockMs;
     }
@@ -86,15 +86,15 @@ public final class BackupRestore {
         long epoch = options.epoch() == null ? Zxid.epoch(old.zxid()) + EPOCHS_AHEAD : options.epoch();
         check(epoch, Zxid.epoch(old.zxid()), used ? knownEpoch(to, toLogs) : 0);
         List<String> without = options.withoutTokens()
-                ? List.of(AccessTree.SESSIONS, AccessTree.TOKENS)
-                : List.of(AccessTree.SESSIONS);
-        DataTree tree = new Restoration(
-                        List.of(new RevisionRule(HistoryLimits.DEFAULT), new ReleaseRule(Releases.KEPT)))
+                ? List.of(AccessStore.SESSIONS, AccessStore.TOKENS)
+                : List.of(AccessStore.SESSIONS);
+        DataTree tree = new RestoredTreeFactory(
+                        List.of(new RevisionRule(HistoryLimits.DEFAULT), new ReleaseRule(ReleaseStore.KEPT)))
                 .of(old, Zxid.of(epoch, 1), without);
         Path aside = used ? ImportTarget.setAside(to, toLogs, "a backup was restored: " + backup) : null;
         progress.tell("writing " + to);
-        new ImportTarget(to, toLogs).write(tree, epoch, NewBeginning.epoch(epoch, wallClockMs.getAsLong()));
-        ZNode tokens = tree.node(AccessTree.TOKENS);
+        new ImportTarget(to, toLogs).write(tree, epoch, RestoreMarker.epoch(epoch, wallClockMs.getAsLong()));
+        ZNode tokens = tree.node(AccessStore.TOKENS);
         return new Outcome(
                 old.zxid(),
                 epoch,
@@ -118,7 +118,7 @@ public final class BackupRestore {
 
     /** The last epoch in the existing data. It may be above that of the backup, if this backup was restored before. */
     private static long knownEpoch(Path dataDir, Path logDir) throws IOException {
-        DataSet data = DataSet.read(dataDir, logDir);
+        OfflineServerData data = OfflineServerData.read(dataDir, logDir);
         if (data.user() != null) {
             throw new IOException(
                     dataDir + " is in use by process " + data.user() + "; stop all servers of the cluster first");

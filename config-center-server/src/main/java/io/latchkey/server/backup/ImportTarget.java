@@ -1,7 +1,7 @@
 package io.latchkey.server.backup;
 
 import io.latchkey.zab.codec.TreeFormat;
-import io.latchkey.zab.platform.BusyFiles;
+import io.latchkey.zab.platform.RetryingFileOps;
 import io.latchkey.zab.storage.DiskConfig;
 import io.latchkey.zab.storage.DiskStorage;
 import io.latchkey.zab.storage.Journal.JournalRecord;
@@ -68,8 +68,8 @@ public final class ImportTarget {
      * @throws IOException also if a server uses the data
      */
     public static Path setAside(Path dataDir, Path logDir, String why) throws IOException {
-        FolderOwner dataOwner = FolderOwner.of(dataDir);
-        FolderOwner logOwner = FolderOwner.of(logDir);
+        DirectoryOwner dataOwner = DirectoryOwner.of(dataDir);
+        DirectoryOwner logOwner = DirectoryOwner.of(logDir);
         Path aside = DiskStorage.retire(config(dataDir, logDir), why);
         dataOwner.give(ours(dataDir));
         logOwner.give(ours(logDir));
@@ -95,8 +95,8 @@ public final class ImportTarget {
     public void write(DataTree tree, long epoch, long promised) throws IOException {
         Path data = dataDir.resolve(UNFINISHED);
         Path log = logDir.resolve(UNFINISHED);
-        FolderOwner dataOwner = FolderOwner.of(dataDir);
-        FolderOwner logOwner = FolderOwner.of(logDir);
+        DirectoryOwner dataOwner = DirectoryOwner.of(dataDir);
+        DirectoryOwner logOwner = DirectoryOwner.of(logDir);
         delete(data);
         delete(log);
         try (Storage storage = DiskStorage.open(config(data, log))) {
@@ -109,8 +109,8 @@ public final class ImportTarget {
         dataOwner.give(List.of(data));
         logOwner.give(List.of(log));
         // in this order: a server refuses to start if it finds snapshots without a journal
-        BusyFiles.move(data.resolve(SNAPSHOTS), dataDir.resolve(SNAPSHOTS));
-        BusyFiles.move(log.resolve(JOURNAL), logDir.resolve(JOURNAL));
+        RetryingFileOps.move(data.resolve(SNAPSHOTS), dataDir.resolve(SNAPSHOTS));
+        RetryingFileOps.move(log.resolve(JOURNAL), logDir.resolve(JOURNAL));
         delete(data);
         delete(log);
     }
@@ -121,7 +121,7 @@ public final class ImportTarget {
         }
         try (Stream<Path> all = Files.walk(directory)) {
             for (Path path : all.sorted(Comparator.reverseOrder()).toList()) {
-                BusyFiles.delete(path);
+                RetryingFileOps.delete(path);
             }
         }
     }

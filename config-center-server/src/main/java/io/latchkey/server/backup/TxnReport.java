@@ -7,7 +7,7 @@ import io.latchkey.zab.core.QuorumConfig;
 import io.latchkey.zab.storage.Journal.JournalRecord;
 import io.latchkey.zab.storage.RecordVisitor;
 import io.latchkey.zab.tree.Txn.TxnRecord;
-import io.latchkey.zab.tree.TxnText;
+import io.latchkey.zab.tree.TxnFormatter;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -36,7 +36,7 @@ public record TxnReport(
     public static List<TxnReport> find(Path directory, @Nullable Path logDir, long zxid) throws IOException {
         List<RecordVisitor.Position> positions = new ArrayList<>();
         List<Proposal> proposals = new ArrayList<>();
-        DataSet data = DataSet.read(directory, logDir, (position, step) -> {
+        OfflineServerData data = OfflineServerData.read(directory, logDir, (position, step) -> {
             if (step instanceof JournalRecord.Append append && append.proposal().zxid() == zxid) {
                 positions.add(position);
                 proposals.add(append.proposal());
@@ -66,6 +66,6 @@ public record TxnReport(
         TxnRecord txn = decoded(proposal);
         return txn == null
                 ? "an undecodable transaction of " + proposal.txn().length + " bytes"
-                : TxnText.of(txn.txn()) + ", digest " + Long.toHexString(txn.digest());
+                : TxnFormatter.of(txn.txn()) + ", digest " + Long.toHexString(txn.digest());
     }
 }

@@ -1,6 +1,6 @@
 /**
  * Data of a server that has stopped, and backups. {@link Backup} writes and reads everything that the ensemble holds,
- * {@link BackupRestore} makes a data directory of it. {@link DataSet} reads journals and snapshots without changing
+ * {@link BackupRestore} makes a data directory of it. {@link OfflineServerData} reads journals and snapshots without changing
  * anything. One thread at a time.
  */
 @NullMarked

@@ -50,16 +50,16 @@ public final class AcceptedConnections {
     private static final Logger log = LoggerFactory.getLogger(AcceptedConnections.class);
 
     private final Map<Integer, Door> doors = new ConcurrentHashMap<>();
-    private final FileDescriptors descriptors = FileDescriptors.ofProcess();
+    private final FileDescriptorBudget descriptors = FileDescriptorBudget.ofProcess();
     // one of each for all, since there may be very many connections
     private final ChannelFutureListener onClose = closed -> descriptors.closed();
     private final RecvByteBufAllocator receiving = new AdaptiveRecvByteBufAllocator();
-    private final QuietLog refusals = new QuietLog(log, System::nanoTime);
+    private final RateLimitedLogger refusals = new RateLimitedLogger(log, System::nanoTime);
 
     /**
      * What a port lets in.
      *
-     * @param first see {@link FileDescriptors#hasRoom}
+     * @param first see {@link FileDescriptorBudget#hasRoom}
      * @param onFull called when a connection is refused for want of file descriptors
      */
     private record Door(boolean first, Predicate<Channel> mayStay, Runnable onFull) {}
@@ -122,7 +122,7 @@ public final class AcceptedConnections {
     }
 
     /** Those of this process, for all guarded ports. */
-    public FileDescriptors descriptors() {
+    public FileDescriptorBudget descriptors() {
         return descriptors;
     }
 

@@ -1,6 +1,6 @@
 package io.latchkey.server.config;
 
-import io.latchkey.protocol.HistoryName;
+import io.latchkey.protocol.HistoryKeyEncoder;
 import io.latchkey.protocol.ZPath;
 import org.jspecify.annotations.Nullable;
 
@@ -13,7 +13,7 @@ public record ConfigKey(String namespace, String key) {
     /** The node whose children are the namespaces. */
     public static final String ROOT = "/config";
 
-    public static final String HISTORY = HistoryName.ROOT;
+    public static final String HISTORY = HistoryKeyEncoder.ROOT;
 
     private static final String BELOW_ROOT = ROOT + "/";
 
@@ -63,7 +63,7 @@ public record ConfigKey(String namespace, String key) {
 
     /** The node that has the newest revision as its data. Its children are the revisions, named by their version. */
     public String historyPath() {
-        return historyPath(namespace) + "/" + HistoryName.of(key);
+        return historyPath(namespace) + "/" + HistoryKeyEncoder.of(key);
     }
 
     /** Where the revision of a version is. */

@@ -1,6 +1,6 @@
 package io.latchkey.server.config;
 
-import io.latchkey.protocol.HistoryName;
+import io.latchkey.protocol.HistoryKeyEncoder;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.CreateMode;
 import io.latchkey.zab.tree.DataTree;
@@ -53,11 +53,11 @@ public record ConfigTree(DataTree tree) {
         return new Entry(key, node.data(), newest == null || !newest.hasValue() ? unrecorded(node) : newest);
     }
 
-    /** @throws ConfigRefusal if there is none of that name */
+    /** @throws ConfigWriteException if there is none of that name */
     public void requireNamespace(String namespace) {
         if (!hasNamespace(namespace)) {
-            throw new ConfigRefusal(
-                    ConfigRefusal.Why.NO_NAMESPACE,
+            throw new ConfigWriteException(
+                    ConfigWriteException.Why.NO_NAMESPACE,
                     "namespace '" + namespace
                             + "' not found; choose an existing namespace, or create it by publishing a key");
         }
@@ -119,7 +119,7 @@ public record ConfigTree(DataTree tree) {
     /** The version of the newest revision, 0 if there never was one. */
     public int version(ConfigKey key) {
         ZNode history = tree.node(key.historyPath());
-        return history == null ? 0 : HistoryEdit.versionOf(history);
+        return history == null ? 0 : HistoryUpdate.versionOf(history);
     }
 
     /** The version of the value that is live; 0 if there is none, or none that was recorded. */
@@ -143,8 +143,8 @@ public record ConfigTree(DataTree tree) {
     public void requireSeen(String path, int seen, String what) {
         int now = changes(path);
         if (seen >= 0 && seen != now) {
-            throw new ConfigRefusal(
-                    ConfigRefusal.Why.CHANGED_SINCE,
+            throw new ConfigWriteException(
+                    ConfigWriteException.Why.CHANGED_SINCE,
                     "concurrent update of " + what + " (now version " + now
                             + "); nothing was changed. Review the current state and retry");
         }
@@ -157,8 +157,8 @@ public record ConfigTree(DataTree tree) {
             return List.of();
         }
         List<Revision> revisions = new ArrayList<>(history.childCount());
-        int newest = HistoryEdit.versionOf(history);
-        for (int version = newest; version >= HistoryEdit.oldest(newest, history.childCount()); version--) {
+        int newest = HistoryUpdate.versionOf(history);
+        for (int version = newest; version >= HistoryUpdate.oldest(newest, history.childCount()); version--) {
             ZNode node = history.child(Integer.toString(version));
             if (node != null && node.data() != null) {
                 revisions.add(Revision.decode(node.data()));
@@ -179,7 +179,7 @@ public record ConfigTree(DataTree tree) {
         List<KeyChange> deleted = new ArrayList<>();
         for (String name : histories.childNames()) {
             ZNode history = histories.child(name);
-            String key = HistoryName.keyOf(name);
+            String key = HistoryKeyEncoder.keyOf(name);
             if (key == null || history == null || history.data() == null) {
                 continue;
             }
@@ -198,7 +198,7 @@ public record ConfigTree(DataTree tree) {
     /** The oldest version that is kept; above {@link #version} if there is none. */
     public int oldestVersion(ConfigKey key) {
         ZNode history = tree.node(key.historyPath());
-        return history == null ? 1 : HistoryEdit.oldest(HistoryEdit.versionOf(history), history.childCount());
+        return history == null ? 1 : HistoryUpdate.oldest(HistoryUpdate.versionOf(history), history.childCount());
     }
 
     /**
@@ -206,7 +206,7 @@ public record ConfigTree(DataTree tree) {
      * of all.
      */
     public long forgottenUpTo(String namespace) {
-        return ChangeIndex.forgottenUpTo(this, namespace);
+        return KeyChangeIndex.forgottenUpTo(this, namespace);
     }
 
     /** One revision without its value; null if it never existed or is no longer kept. */
@@ -222,7 +222,7 @@ public record ConfigTree(DataTree tree) {
             return null;
         }
         Revision revision = Revision.decode(node.data());
-        return new KeyChange(key, revision, revision.hasValue() ? HeadedValue.value(node.data()) : null);
+        return new KeyChange(key, revision, revision.hasValue() ? JsonHeaderCodec.value(node.data()) : null);
     }
 
     /** The nodes right below one; none if there is no such node. */

@@ -1,6 +1,6 @@
 package io.latchkey.server.config;
 
-import io.latchkey.server.config.ConfigRefusal.Why;
+import io.latchkey.server.config.ConfigWriteException.Why;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.CreateMode;
 import io.latchkey.zab.tree.Request;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A change of the configuration that somebody wants. */
 public interface ConfigWrite {
-    /** @throws ConfigRefusal if the change can't be made as things are */
+    /** @throws ConfigWriteException if the change can't be made as things are */
     Plan plan(ConfigTree center);
 
     /** Whether to plan may take so long that an event loop should not wait for it. */
@@ -39,12 +39,12 @@ public interface ConfigWrite {
      * @param mark what the leader is told of the release; null for nothing
      * @param beside new values that are stored elsewhere than in their keys, such as drafts
      */
-    record Plan(List<Request> requests, @Nullable ReleaseMark mark, Map<ConfigKey, byte[]> beside) {
+    record Plan(List<Request> requests, @Nullable ReleaseMetadata mark, Map<ConfigKey, byte[]> beside) {
         public Plan(List<Request> requests) {
             this(requests, null);
         }
 
-        Plan(List<Request> requests, @Nullable ReleaseMark mark) {
+        Plan(List<Request> requests, @Nullable ReleaseMetadata mark) {
             this(requests, mark, Map.of());
         }
 
@@ -61,19 +61,19 @@ public interface ConfigWrite {
             KeyChange stored = center.revision(key, version);
             if (stored == null) {
                 center.requireNamespace(key.namespace());
-                throw new ConfigRefusal(
+                throw new ConfigWriteException(
                         Why.NO_SUCH_VERSION,
                         "version " + version + " of key '" + key.key()
                                 + "' does not exist or is no longer retained; see the key's history for the available versions");
             }
             byte[] value = stored.value();
             if (value == null) {
-                throw new ConfigRefusal(
+                throw new ConfigWriteException(
                         Why.VERSION_HAS_NO_VALUE,
                         "version " + version + " of key '" + key.key()
                                 + "' is a deletion and has no value; choose another version, or delete the key");
             }
-            return new Edit(key, value, condition).plan(center);
+            return new KeyWrite(key, value, condition).plan(center);
         }
     }
 
@@ -83,7 +83,7 @@ public interface ConfigWrite {
         public Plan plan(ConfigTree center) {
             if (center.hasNamespace(name)) {
                 if (mustBeNew) {
-                    throw new ConfigRefusal(Why.NAMESPACE_EXISTS, "namespace '" + name + "' already exists");
+                    throw new ConfigWriteException(Why.NAMESPACE_EXISTS, "namespace '" + name + "' already exists");
                 }
                 return new Plan(List.of());
             }
@@ -138,7 +138,7 @@ public interface ConfigWrite {
                 ZNode childNode = node.child(child);
                 if (childNode != null && childNode.data() != null) {
                     ConfigKey key = ConfigKey.at(below);
-                    throw new ConfigRefusal(
+                    throw new ConfigWriteException(
                             Why.NAMESPACE_NOT_EMPTY,
                             "namespace '" + name + "' is not empty (it contains key '"
                                     + (key == null ? child : key.key()) + "'); delete its keys first");

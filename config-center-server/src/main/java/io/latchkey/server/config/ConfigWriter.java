@@ -1,9 +1,9 @@
 package io.latchkey.server.config;
 
 import io.latchkey.protocol.ErrorCode;
-import io.latchkey.server.config.ConfigRefusal.Why;
 import io.latchkey.server.config.ConfigWrite.Plan;
-import io.latchkey.server.replica.LoopView;
+import io.latchkey.server.config.ConfigWriteException.Why;
+import io.latchkey.server.replica.LocalTreeView;
 import io.latchkey.zab.tree.Caller;
 import io.latchkey.zab.tree.Request;
 import io.latchkey.zab.tree.Submission;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * server may lag behind others. So before it refuses a change, it catches up with all that was committed when the
  * request came.
  */
-public record ConfigWriter(LoopView view) {
+public record ConfigWriter(LocalTreeView view) {
     /** How often to plan a change, at most. It is planned again when somebody else has just changed the same key. */
     private static final int ROUNDS_MAX = 50;
 
@@ -34,8 +34,8 @@ public record ConfigWriter(LoopView view) {
      * Loop only.
      *
      * @param caller in whose name the change is made; must be trusted
-     * @return completed on the loop; fails with {@link ConfigRefusal}, {@link io.latchkey.server.replica.NotServing},
-     *     {@link io.latchkey.server.replica.ReadOnly} or {@link io.latchkey.server.replica.Overloaded}
+     * @return completed on the loop; fails with {@link ConfigWriteException}, {@link io.latchkey.server.replica.NotServingException},
+     *     {@link io.latchkey.server.replica.ReadOnlyException} or {@link io.latchkey.server.replica.OverloadedException}
      */
     public Future<Done> perform(ConfigWrite write, @Nullable Note note, Caller caller) {
         view.catchUp();
@@ -44,7 +44,7 @@ public record ConfigWriter(LoopView view) {
 
     /** What somebody wants, as often as it takes. */
     private record Change(
-            LoopView view, ConfigWrite write, @Nullable Note note, Caller caller) {
+            LocalTreeView view, ConfigWrite write, @Nullable Note note, Caller caller) {
         Future<Done> attempt(ConfigTree before, int round) {
             if (write.isLong()) {
                 return write.planInBackground(Vertx.currentContext().owner(), before)
@@ -53,14 +53,14 @@ public record ConfigWriter(LoopView view) {
             Plan plan;
             try {
                 plan = write.plan(before);
-            } catch (ConfigRefusal refusal) {
+            } catch (ConfigWriteException refusal) {
                 return refused(refusal, round);
             }
             return submit(plan, before, round);
         }
 
         private Future<Done> refused(Throwable failure, int round) {
-            return round > 1 || !(failure instanceof ConfigRefusal)
+            return round > 1 || !(failure instanceof ConfigWriteException)
                     ? Future.failedFuture(failure)
                     : view.sync().compose(tree -> attempt(new ConfigTree(tree), 2));
         }
@@ -79,9 +79,9 @@ public record ConfigWriter(LoopView view) {
                 } else if (error == ErrorCode.NO_AUTH) { // ACLs don't apply here
                     return Future.failedFuture(reviewNeeded());
                 } else if (!isLostRace(error)) {
-                    return Future.failedFuture(new ConfigRefusal(Why.NOT_ACCEPTED, refusal(error)));
+                    return Future.failedFuture(new ConfigWriteException(Why.NOT_ACCEPTED, refusal(error)));
                 } else if (round >= ROUNDS_MAX) {
-                    return Future.failedFuture(new ConfigRefusal(
+                    return Future.failedFuture(new ConfigWriteException(
                             Why.TOO_CONTENDED,
                             "the write conflicted with concurrent updates " + ROUNDS_MAX + " times; retry"));
                 }
@@ -90,8 +90,8 @@ public record ConfigWriter(LoopView view) {
         }
     }
 
-    private static ConfigRefusal reviewNeeded() {
-        return new ConfigRefusal(
+    private static ConfigWriteException reviewNeeded() {
+        return new ConfigWriteException(
                 Why.REVIEW_NEEDED,
                 "this namespace requires review; nothing was changed. Save a draft, have another user approve it,"
                         + " and publish it. Users with administer permission can bypass review");

@@ -1,7 +1,7 @@
 package io.latchkey.server.config;
 
-import io.latchkey.server.security.authz.AccessRights;
-import io.latchkey.server.security.authz.Persons;
+import io.latchkey.server.security.authz.AccessPolicy;
+import io.latchkey.server.security.authz.LinkedIdentities;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -35,22 +35,22 @@ public record Draft(
     }
 
     /** Whether whoever can read a token or a key may have written it: only people sign by their name alone. */
-    public boolean isByProgram(AccessRights rights) {
+    public boolean isByProgram(AccessPolicy rights) {
         return !author.equals(person) || !rights.isHuman(person);
     }
 
     /** How many people have to approve it, so that two have agreed. */
-    int needed(AccessRights rights) {
+    int needed(AccessPolicy rights) {
         return isByProgram(rights) ? 2 : 1;
     }
 
     /** How many more people have to approve it. */
-    public int missing(AccessRights rights) {
+    public int missing(AccessPolicy rights) {
         return Math.max(0, needed(rights) - approvers.size());
     }
 
     /** The same with each human among the approvers once, and without its author, who may have turned out to be one. */
-    Draft counted(Persons persons) {
+    Draft counted(LinkedIdentities persons) {
         List<String> others = approvers.stream()
                 .filter(one -> !persons.areSame(one, person))
                 .filter(one -> persons.names(one).stream()
@@ -63,7 +63,7 @@ public record Draft(
     }
 
     /** The same, approved by somebody else too. Whoever was the first makes room if that is more than needed. */
-    Draft approvedBy(String other, Persons persons, AccessRights rights) {
+    Draft approvedBy(String other, LinkedIdentities persons, AccessPolicy rights) {
         List<String> all = new ArrayList<>(counted(persons).approvers());
         all.removeIf(one -> persons.areSame(one, other));
         all.add(other);

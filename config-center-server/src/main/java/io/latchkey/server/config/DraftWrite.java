@@ -1,13 +1,13 @@
 package io.latchkey.server.config;
 
-import io.latchkey.server.config.ConfigRefusal.Conflict;
-import io.latchkey.server.config.ConfigRefusal.Why;
 import io.latchkey.server.config.ConfigWrite.Condition;
+import io.latchkey.server.config.ConfigWriteException.Conflict;
+import io.latchkey.server.config.ConfigWriteException.Why;
 import io.latchkey.server.config.NamespaceSettings.Review;
-import io.latchkey.server.security.authz.AccessRights;
-import io.latchkey.server.security.authz.AccessTree;
+import io.latchkey.server.security.authz.AccessPolicy;
+import io.latchkey.server.security.authz.AccessStore;
 import io.latchkey.server.security.authz.Identity;
-import io.latchkey.server.security.authz.Persons;
+import io.latchkey.server.security.authz.LinkedIdentities;
 import io.latchkey.zab.tree.CreateMode;
 import io.latchkey.zab.tree.Request;
 import java.util.ArrayList;
@@ -26,9 +26,9 @@ public sealed interface DraftWrite extends ConfigWrite {
     long BYTES_MAX = 16_000_000;
 
     private static Draft required(ConfigTree center, ConfigKey key) {
-        Draft draft = new Drafts(center.tree(), key.namespace()).get(key);
+        Draft draft = new DraftStore(center.tree(), key.namespace()).get(key);
         if (draft == null) {
-            throw new ConfigRefusal(Why.NO_KEY, "no draft found for key '" + key.key() + "'");
+            throw new ConfigWriteException(Why.NO_KEY, "no draft found for key '" + key.key() + "'");
         }
         return draft;
     }
@@ -37,17 +37,17 @@ public sealed interface DraftWrite extends ConfigWrite {
     private static void require(ConfigKey key, @Nullable Draft present, int expected) {
         int version = present == null ? 0 : present.version();
         if (expected >= 0 && expected != version) {
-            throw ConfigRefusal.changedSince(
+            throw ConfigWriteException.changedSince(
                     List.of(new Conflict(key.key(), version)), "The draft was modified; review it again");
         }
     }
 
     private static List<Request> removal(ConfigTree center, Draft draft) {
         List<Request> ops = new ArrayList<>(2);
-        if (center.tree().node(Drafts.approvalPath(draft.key())) != null) {
-            ops.add(new Request.Delete(Drafts.approvalPath(draft.key()), Request.ANY_VERSION));
+        if (center.tree().node(DraftStore.approvalPath(draft.key())) != null) {
+            ops.add(new Request.Delete(DraftStore.approvalPath(draft.key()), Request.ANY_VERSION));
         }
-        ops.add(new Request.Delete(Drafts.path(draft.key()), draft.version() - 1));
+        ops.add(new Request.Delete(DraftStore.path(draft.key()), draft.version() - 1));
         return ops;
     }
 
@@ -61,12 +61,12 @@ public sealed interface DraftWrite extends ConfigWrite {
         @Override
         public Plan plan(ConfigTree center) {
             ConfigKey key = draft.key();
-            Drafts drafts = new Drafts(center.tree(), key.namespace());
+            DraftStore drafts = new DraftStore(center.tree(), key.namespace());
             Draft present = drafts.get(key);
             require(key, present, expected);
             ConfigTree.Entry live = center.get(key);
             int now = live == null ? 0 : live.newest().version();
-            byte[] data = Drafts.encode(new Draft(
+            byte[] data = DraftStore.encode(new Draft(
                     key,
                     draft.value(),
                     draft.base() < 0 ? now : draft.base(),
@@ -80,11 +80,11 @@ public sealed interface DraftWrite extends ConfigWrite {
                     List.of()));
             if (present != null) {
                 checkRoom(drafts, key, data.length, 0);
-                return saving(List.of(new Request.SetData(Drafts.path(key), data, present.version() - 1)));
+                return saving(List.of(new Request.SetData(DraftStore.path(key), data, present.version() - 1)));
             }
             checkRoom(drafts, key, data.length, 1);
-            List<Request> ops = new ArrayList<>(center.ownFolders(Drafts.ROOT, drafts.path()));
-            ops.add(new Request.Create(Drafts.path(key), data, center.readers(key), CreateMode.PERSISTENT));
+            List<Request> ops = new ArrayList<>(center.ownFolders(DraftStore.ROOT, drafts.path()));
+            ops.add(new Request.Create(DraftStore.path(key), data, center.readers(key), CreateMode.PERSISTENT));
             return saving(ops);
         }
 
@@ -93,9 +93,9 @@ public sealed interface DraftWrite extends ConfigWrite {
             return new Plan(ops, null, value == null ? Map.of() : Map.of(draft.key(), value));
         }
 
-        private static void checkRoom(Drafts drafts, ConfigKey key, int bytes, int more) {
+        private static void checkRoom(DraftStore drafts, ConfigKey key, int bytes, int more) {
             if (drafts.count() + more > DRAFTS_MAX || drafts.bytesBeside(key) + bytes > BYTES_MAX) {
-                throw new ConfigRefusal(
+                throw new ConfigWriteException(
                         Why.TOO_LARGE,
                         "a namespace must not have more than " + DRAFTS_MAX + " drafts or " + BYTES_MAX
                                 + " bytes of drafts; publish or discard some first");
@@ -136,8 +136,8 @@ public sealed interface DraftWrite extends ConfigWrite {
 
         @Override
         public Plan plan(ConfigTree center) {
-            AccessRights rights = new AccessTree().of(center.tree());
-            Persons persons = Persons.of(center.tree(), rights);
+            AccessPolicy rights = new AccessStore().of(center.tree());
+            LinkedIdentities persons = LinkedIdentities.of(center.tree(), rights);
             List<Request> ops = new ArrayList<>();
             for (Seen one : seen) {
                 Draft draft = required(center, one.key());
@@ -148,15 +148,15 @@ public sealed interface DraftWrite extends ConfigWrite {
                             : draft.person().equals(person)
                                     ? ""
                                     : " (" + draft.person() + " is the same person as you)";
-                    throw new ConfigRefusal(
+                    throw new ConfigWriteException(
                             Why.REVIEW_NEEDED,
                             "you cannot approve your own draft for key '"
                                     + one.key().key() + "'" + other + "; another user must approve it");
                 }
-                String path = Drafts.approvalPath(one.key());
+                String path = DraftStore.approvalPath(one.key());
                 Draft approved = draft.approvedBy(person, persons, rights);
-                byte[] data = Drafts.approval(approved, approved.missing(rights) == 0);
-                ops.add(new Request.Check(Drafts.path(one.key()), draft.version() - 1));
+                byte[] data = DraftStore.approval(approved, approved.missing(rights) == 0);
+                ops.add(new Request.Check(DraftStore.path(one.key()), draft.version() - 1));
                 ops.add(
                         center.tree().node(path) == null
                                 ? new Request.Create(path, data, center.readers(one.key()), CreateMode.PERSISTENT)
@@ -182,12 +182,12 @@ public sealed interface DraftWrite extends ConfigWrite {
         @Override
         public Plan plan(ConfigTree center) {
             List<Draft> drafts = ready(center);
-            List<Edit> edits = new ArrayList<>();
+            List<KeyWrite> edits = new ArrayList<>();
             for (Draft draft : drafts) {
                 boolean live = center.has(draft.key());
                 if (live || draft.value() != null) {
                     Condition condition = live ? Condition.version(draft.base()) : Condition.ABSENT;
-                    edits.add(new Edit(draft.key(), draft.value(), condition));
+                    edits.add(new KeyWrite(draft.key(), draft.value(), condition));
                 }
             }
             return new Plan(ReleaseWrite.requests(center, edits, noteBytes), mark(center)).and(removal(center, drafts));
@@ -203,14 +203,14 @@ public sealed interface DraftWrite extends ConfigWrite {
         /**
          * The drafts, which may be published as things are.
          *
-         * @throws ConfigRefusal if one of them may not
+         * @throws ConfigWriteException if one of them may not
          */
         public List<Draft> ready(ConfigTree center) {
             List<Draft> drafts = seen.isEmpty()
-                    ? new Drafts(center.tree(), namespace).all()
+                    ? new DraftStore(center.tree(), namespace).all()
                     : seen.stream().map(one -> required(center, one.key())).toList();
             if (drafts.isEmpty()) {
-                throw new ConfigRefusal(Why.NO_KEY, "namespace '" + namespace + "' has no drafts");
+                throw new ConfigWriteException(Why.NO_KEY, "namespace '" + namespace + "' has no drafts");
             }
             drafts.forEach(draft -> allowed.accept(draft.key()));
             for (int i = 0; i < seen.size(); i++) {
@@ -227,24 +227,24 @@ public sealed interface DraftWrite extends ConfigWrite {
                 }
             }
             if (!conflicts.isEmpty()) {
-                throw ConfigRefusal.changedSince(
+                throw ConfigWriteException.changedSince(
                         conflicts, "Compare these drafts with the published values and save them again");
             }
             return drafts;
         }
 
         private static void requireApproval(ConfigTree center, List<Draft> drafts) {
-            AccessRights rights = new AccessTree().of(center.tree());
-            Persons persons = Persons.of(center.tree(), rights);
+            AccessPolicy rights = new AccessStore().of(center.tree());
+            LinkedIdentities persons = LinkedIdentities.of(center.tree(), rights);
             String missing =
                     missing(drafts.stream().map(draft -> draft.counted(persons)).toList(), rights);
             if (!missing.isEmpty()) {
-                throw new ConfigRefusal(Why.REVIEW_NEEDED, missing);
+                throw new ConfigWriteException(Why.REVIEW_NEEDED, missing);
             }
         }
 
         /** Whose approval these drafts need before they can be published, for people; empty if they have it. */
-        public static String missing(List<Draft> drafts, AccessRights rights) {
+        public static String missing(List<Draft> drafts, AccessPolicy rights) {
             Map<String, List<String>> keys = new TreeMap<>();
             for (Draft draft : drafts) {
                 int more = draft.missing(rights);
@@ -264,9 +264,9 @@ public sealed interface DraftWrite extends ConfigWrite {
         }
 
         /** If a review is asked for only since this tree, the leader refuses what nobody has looked at. */
-        public ReleaseMark mark(ConfigTree center) {
+        public ReleaseMetadata mark(ConfigTree center) {
             boolean reviewed = NamespaceSettings.reviewedFor(center.tree(), namespace) != null;
-            return new ReleaseMark(Release.Kind.CHANGE, 0, ReleaseMark.ANY, reviewed);
+            return new ReleaseMetadata(Release.Kind.CHANGE, 0, ReleaseMetadata.ANY, reviewed);
         }
     }
 
@@ -317,7 +317,7 @@ public sealed interface DraftWrite extends ConfigWrite {
             if (!isLess || by == null) {
                 return new Review(needed, more, "", false);
             } else if (by.isEmpty()) {
-                throw new ConfigRefusal(
+                throw new ConfigWriteException(
                         Why.REVIEW_NEEDED,
                         "disabling review requires requests from two users; sign in as a user, or bypass review with a reason");
             }
@@ -327,7 +327,7 @@ public sealed interface DraftWrite extends ConfigWrite {
                     && !before.equals(key)
                     && !by.equals(key)
                     && (needed || now.endAsked()) // who wants one thing has not agreed to the other
-                    && !Persons.in(center.tree()).areSame(before, by);
+                    && !LinkedIdentities.in(center.tree()).areSame(before, by);
             return isAgreed ? new Review(needed, more, "", false) : new Review(true, now.overlays(), by, !needed);
         }
     }

@@ -38,7 +38,7 @@ public record FormatSettings(CheckLevel check, Map<String, ValueFormat> formats,
         }
         FormatSettings head = head(data);
         Map<String, JsonObject> schemas = new TreeMap<>();
-        byte[] value = HeadedValue.value(data);
+        byte[] value = JsonHeaderCodec.value(data);
         JsonObject second = value == null ? new JsonObject() : new JsonObject(Buffer.buffer(value));
         second.fieldNames().forEach(keys -> schemas.put(keys, second.getJsonObject(keys)));
         return new FormatSettings(head.check, head.formats, schemas);
@@ -53,7 +53,7 @@ public record FormatSettings(CheckLevel check, Map<String, ValueFormat> formats,
     /** Whether to look at the values of a namespace may take long, however short they are. */
     public static boolean hasSchemas(DataTree tree, String namespace) {
         byte[] data = data(tree, namespace);
-        byte[] second = data == null ? null : HeadedValue.value(data);
+        byte[] second = data == null ? null : JsonHeaderCodec.value(data);
         return second != null && second.length > "{}".length();
     }
 
@@ -73,7 +73,7 @@ public record FormatSettings(CheckLevel check, Map<String, ValueFormat> formats,
 
     /** What a later release of this program has added is passed over. */
     private static FormatSettings head(byte[] data) {
-        JsonObject json = HeadedValue.head(data);
+        JsonObject json = JsonHeaderCodec.head(data);
         Map<String, ValueFormat> formats = new TreeMap<>();
         JsonObject named = json.getJsonObject("formats", new JsonObject());
         for (String keys : named.fieldNames()) {
@@ -91,7 +91,7 @@ public record FormatSettings(CheckLevel check, Map<String, ValueFormat> formats,
         new TreeMap<>(schemas).forEach(second::put);
         JsonObject head =
                 new JsonObject().put("v", VERSION).put("check", check.word()).put("formats", named);
-        return HeadedValue.encode(head, second.toBuffer().getBytes());
+        return JsonHeaderCodec.encode(head, second.toBuffer().getBytes());
     }
 
     /** What a key holds, as set or by its name. */

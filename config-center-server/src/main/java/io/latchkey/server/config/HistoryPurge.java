@@ -27,12 +27,12 @@ public record HistoryPurge(String namespace, boolean oldVersions) implements Con
         DataTree tree = center.tree();
         Batch batch = new Batch();
         purgeDeletedKeys(tree, batch);
-        purgeTree(tree, Belongings.ROOT + "/" + namespace, batch);
+        purgeTree(tree, NamespaceMetadataWrite.ROOT + "/" + namespace, batch);
         if (oldVersions) {
             purgeOldVersions(tree, batch);
-            Releases releases = Releases.of(tree, namespace);
+            ReleaseStore releases = ReleaseStore.of(tree, namespace);
             for (int number = releases.oldest(); number < releases.newest() && !batch.isFull(); number++) {
-                batch.delete(Releases.path(namespace) + "/" + number, Request.ANY_VERSION);
+                batch.delete(ReleaseStore.path(namespace) + "/" + number, Request.ANY_VERSION);
             }
         }
         return new Plan(List.copyOf(batch.requests));
@@ -43,9 +43,9 @@ public record HistoryPurge(String namespace, boolean oldVersions) implements Con
         return newest != null && !Revision.decode(newest).hasValue();
     }
 
-    /** See {@link HistoryEdit} for the queue of deletions. Its data is the zxid up to which deletions are forgotten. */
+    /** See {@link HistoryUpdate} for the queue of deletions. Its data is the zxid up to which deletions are forgotten. */
     private void purgeDeletedKeys(DataTree tree, Batch batch) {
-        String queuePath = HistoryEdit.deletedPath(namespace);
+        String queuePath = HistoryUpdate.deletedPath(namespace);
         ZNode queue = tree.node(queuePath);
         if (queue == null) {
             return;
@@ -63,12 +63,12 @@ public record HistoryPurge(String namespace, boolean oldVersions) implements Con
             String path = ConfigKey.historyPath(namespace) + "/" + versionAndName[1];
             ZNode history = tree.node(path);
             if (history != null
-                    && HistoryEdit.versionOf(history) == Integer.parseInt(versionAndName[0])
+                    && HistoryUpdate.versionOf(history) == Integer.parseInt(versionAndName[0])
                     && isOfDeletedKey(history)) {
                 if (!purgeAllButNewest(path, history, batch)) {
                     break;
                 }
-                batch.delete(path + "/" + HistoryEdit.versionOf(history), Request.ANY_VERSION);
+                batch.delete(path + "/" + HistoryUpdate.versionOf(history), Request.ANY_VERSION);
                 batch.delete(path, history.version()); // fails if the key has been created again
                 forgotten = Math.max(forgotten, history.mzxid());
             }
@@ -98,8 +98,8 @@ public record HistoryPurge(String namespace, boolean oldVersions) implements Con
 
     /** Returns false if the batch became full first. */
     private static boolean purgeAllButNewest(String path, ZNode history, Batch batch) {
-        int newest = HistoryEdit.versionOf(history);
-        for (int version = HistoryEdit.oldest(newest, history.childCount()); version < newest; version++) {
+        int newest = HistoryUpdate.versionOf(history);
+        for (int version = HistoryUpdate.oldest(newest, history.childCount()); version < newest; version++) {
             if (batch.isFull()) {
                 return false;
             }

@@ -87,7 +87,7 @@ public record KeyScan(ConfigTree center, KeyIndex keys, Predicate<ConfigKey> all
                             + entry.newest().comment())
                     .toLowerCase(Locale.ROOT);
             String joined = joined(told);
-            String value = Objects.requireNonNullElse(SyntaxCheck.utf8(entry.value()), "");
+            String value = Objects.requireNonNullElse(SyntaxValidator.utf8(entry.value()), "");
             String lower = value.toLowerCase(Locale.ROOT);
             int first = -1;
             for (String word : words) {

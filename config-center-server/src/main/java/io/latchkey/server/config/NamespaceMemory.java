@@ -22,8 +22,8 @@ public record NamespaceMemory(long current, long oldVersions, long deleted, long
     /** Walks the history of the namespace, so it must not run on an event loop. */
     public static NamespaceMemory of(DataTree tree, String namespace) {
         long oldVersions = 0;
-        long deleted =
-                childBytes(tree, HistoryEdit.deletedPath(namespace)) + bytes(tree, Belongings.ROOT + "/" + namespace);
+        long deleted = childBytes(tree, HistoryUpdate.deletedPath(namespace))
+                + bytes(tree, NamespaceMetadataWrite.ROOT + "/" + namespace);
         String histories = ConfigKey.historyPath(namespace);
         ZNode all = tree.node(histories);
         for (String name : all == null ? List.<String>of() : all.childNames()) {
@@ -32,13 +32,13 @@ public record NamespaceMemory(long current, long oldVersions, long deleted, long
             if (history != null && HistoryPurge.isOfDeletedKey(history)) {
                 deleted += bytes(tree, path);
             } else if (history != null && history.childCount() > 1) {
-                oldVersions += childBytes(tree, path) - bytes(tree, path + "/" + HistoryEdit.versionOf(history));
+                oldVersions += childBytes(tree, path) - bytes(tree, path + "/" + HistoryUpdate.versionOf(history));
             }
         }
-        String releases = Releases.path(namespace);
-        oldVersions += childBytes(tree, releases) - bytes(tree, releases + "/" + Releases.newest(tree, namespace));
-        long drafts = childBytes(tree, Drafts.ROOT + "/" + namespace);
-        long gray = childBytes(tree, Belongings.GRAY + "/" + namespace);
+        String releases = ReleaseStore.path(namespace);
+        oldVersions += childBytes(tree, releases) - bytes(tree, releases + "/" + ReleaseStore.newest(tree, namespace));
+        long drafts = childBytes(tree, DraftStore.ROOT + "/" + namespace);
+        long gray = childBytes(tree, NamespaceMetadataWrite.GRAY + "/" + namespace);
         long total = tree.namespaceUse(namespace).memoryBytes();
         return new NamespaceMemory(total - oldVersions - deleted - drafts - gray, oldVersions, deleted, drafts, gray);
     }

@@ -1,6 +1,6 @@
 package io.latchkey.server.config;
 
-import io.latchkey.server.replica.Claim;
+import io.latchkey.server.replica.ReservedPath;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.ZNode;
 import io.vertx.core.buffer.Buffer;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param revisions how many revisions of each key are kept, 0 for the server's default
  * @param revisionDays for how many days a revision is kept after the next one came, 0 for ever
  * @param nodes how many keys and folders there may be, 0 for any number
- * @param bytes the maximum length of all stored values, see {@link NamespaceRoom}; 0 for the default limit
+ * @param bytes the maximum length of all stored values, see {@link NamespaceQuota}; 0 for the default limit
  * @param auditReads whether the audit trail tells who reads values
  */
 public record NamespaceSettings(
@@ -35,7 +35,7 @@ public record NamespaceSettings(
         int bytes,
         boolean auditReads) {
     /** Below it, the settings of each namespace; written by the server alone. */
-    public static final String ROOT = Claim.NAMESPACE_SETTINGS;
+    public static final String ROOT = ReservedPath.NAMESPACE_SETTINGS;
 
     public static final NamespaceSettings DEFAULT = new NamespaceSettings("", "", Review.NONE, 0, 0, 0, 0, 0, 0, false);
 

@@ -1,7 +1,7 @@
 package io.latchkey.server.config;
 
 import io.latchkey.protocol.ZPath;
-import io.latchkey.server.config.ConfigRefusal.Why;
+import io.latchkey.server.config.ConfigWriteException.Why;
 import io.latchkey.server.config.WriteSimulator.Simulation;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.NodeKind;
@@ -52,17 +52,17 @@ public final class Preflight {
         this.before = simulation.tree();
     }
 
-    /** @throws ConfigRefusal if this release of the operation would fail */
+    /** @throws ConfigWriteException if this release of the operation would fail */
     public void publish(ConfigWrite write) {
-        int previous = Releases.newest(simulation.tree().tree(), namespace);
+        int previous = ReleaseStore.newest(simulation.tree().tree(), namespace);
         try {
             simulation.apply(write);
-        } catch (ConfigRefusal e) {
+        } catch (ConfigWriteException e) {
             throw e.why() == Why.NOT_ACCEPTED
-                    ? new ConfigRefusal(e.why(), "nothing was changed, because " + e.detail())
+                    ? new ConfigWriteException(e.why(), "nothing was changed, because " + e.detail())
                     : e;
         }
-        Release release = Releases.of(simulation.tree().tree(), namespace).get(previous + 1);
+        Release release = ReleaseStore.of(simulation.tree().tree(), namespace).get(previous + 1);
         if (release != null) {
             releases.add(release.number());
             release.items().forEach(item -> changedKeys.add(item.key()));
@@ -86,7 +86,7 @@ public final class Preflight {
             if (irreversible.isEmpty()) {
                 undo();
             }
-        } catch (ConfigRefusal e) {
+        } catch (ConfigWriteException e) {
             if (e.why() == Why.TOO_CONTENDED) {
                 throw e;
             } else if (e.why() == Why.NOT_ACCEPTED) {

@@ -33,11 +33,12 @@ public record ReleaseRule(int kept) implements WriteRule {
     /** Somebody who goes back to an earlier state must know all of the present one. */
     @Override
     public @Nullable ErrorCode refuses(DataTree before, Txn op, Context context) {
-        String path = op instanceof Txn.SetAcl ? null : SettingsRule.path(op);
+        String path = op instanceof Txn.SetAcl ? null : NamespacePolicyRule.path(op);
         ConfigKey key = path == null || context.caller().ids().isEmpty() ? null : ConfigKey.at(path);
-        int latest =
-                key == null ? ReleaseMark.ANY : ReleaseMark.of(context.caller()).latest();
-        return key == null || latest == ReleaseMark.ANY || latest == Releases.newest(before, key.namespace())
+        int latest = key == null
+                ? ReleaseMetadata.ANY
+                : ReleaseMetadata.of(context.caller()).latest();
+        return key == null || latest == ReleaseMetadata.ANY || latest == ReleaseStore.newest(before, key.namespace())
                 ? null
                 : ErrorCode.BAD_VERSION;
     }
@@ -62,12 +63,12 @@ public record ReleaseRule(int kept) implements WriteRule {
             return List.of();
         }
         List<Txn> txns = new ArrayList<>(2);
-        if (before.node(Releases.ROOT) == null) {
-            txns.add(folder(Releases.ROOT));
+        if (before.node(ReleaseStore.ROOT) == null) {
+            txns.add(folder(ReleaseStore.ROOT));
         }
         for (Map.Entry<String, List<Release.Item>> changed : items.entrySet()) {
             String namespace = changed.getKey();
-            int number = Releases.newest(before, namespace) + 1;
+            int number = ReleaseStore.newest(before, namespace) + 1;
             Reviewers reviewers = reviewers(before, then, namespace, changed.getValue(), changes);
             Release release = release(number, changed.getValue(), reviewers, endedOwner(changes), context);
             txns.addAll(record(before, then, namespace, release));
@@ -78,7 +79,7 @@ public record ReleaseRule(int kept) implements WriteRule {
     /** Of the drafts, or of the gray release, that have gone with their publication. */
     private static Reviewers reviewers(
             DataTree before, ConfigTree after, String namespace, List<Release.Item> items, List<Change> changes) {
-        String gray = Belongings.GRAY + "/" + namespace + "/";
+        String gray = NamespaceMetadataWrite.GRAY + "/" + namespace + "/";
         for (Change change : changes) {
             byte[] data = change instanceof Change.Deleted gone
                             && gone.path().startsWith(gray)
@@ -89,14 +90,14 @@ public record ReleaseRule(int kept) implements WriteRule {
                 return Reviewers.in(new JsonObject(Buffer.buffer(data)));
             }
         }
-        Drafts drafts = new Drafts(before, namespace);
+        DraftStore drafts = new DraftStore(before, namespace);
         if (drafts.count() == 0) {
             return Reviewers.NONE;
         }
         List<Draft> published = new ArrayList<>();
         for (Release.Item item : items) {
             ConfigKey key = new ConfigKey(namespace, item.key());
-            Draft draft = after.tree().node(Drafts.path(key)) == null ? drafts.get(key) : null;
+            Draft draft = after.tree().node(DraftStore.path(key)) == null ? drafts.get(key) : null;
             if (draft != null) {
                 published.add(draft);
             }
@@ -106,13 +107,13 @@ public record ReleaseRule(int kept) implements WriteRule {
 
     private static Release release(
             int number, List<Release.Item> items, Reviewers reviewers, long endedOwner, Context context) {
-        ReleaseMark mark = ReleaseMark.of(context.caller());
+        ReleaseMetadata mark = ReleaseMetadata.of(context.caller());
         boolean restored = context.note() != null && context.note().restores() > 0;
         return new Release(
                 number,
                 restored ? Release.Kind.ROLLBACK : mark.kind(),
-                Authorship.author(context, endedOwner),
-                Authorship.comment(context),
+                ChangeAttribution.author(context, endedOwner),
+                ChangeAttribution.comment(context),
                 context.timeMs(),
                 context.zxid(),
                 mark.restores(),
@@ -123,7 +124,7 @@ public record ReleaseRule(int kept) implements WriteRule {
 
     private List<Txn> record(DataTree before, ConfigTree after, String namespace, Release release) {
         List<Txn> txns = new ArrayList<>(3);
-        String path = Releases.path(namespace);
+        String path = ReleaseStore.path(namespace);
         ZNode releases = before.node(path);
         if (releases == null) {
             txns.add(folder(path));

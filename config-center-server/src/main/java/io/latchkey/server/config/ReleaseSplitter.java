@@ -27,7 +27,7 @@ public final class ReleaseSplitter {
     }
 
     /** Adds the edit to {@code edits} unless the release is full. */
-    void offer(List<Edit> edits, Edit edit, int noteBytes) {
+    void offer(List<KeyWrite> edits, KeyWrite edit, int noteBytes) {
         bytes += ReleaseWrite.bytes(edit, noteBytes);
         if (!enabled || bytes <= ReleaseWrite.BYTES_MAX || edits.isEmpty()) {
             edits.add(edit);

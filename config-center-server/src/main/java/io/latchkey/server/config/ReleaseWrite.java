@@ -1,9 +1,9 @@
 package io.latchkey.server.config;
 
-import io.latchkey.server.config.ConfigRefusal.Conflict;
-import io.latchkey.server.config.ConfigRefusal.Why;
 import io.latchkey.server.config.ConfigWrite.Condition;
-import io.latchkey.server.config.Past.Moment;
+import io.latchkey.server.config.ConfigWriteException.Conflict;
+import io.latchkey.server.config.ConfigWriteException.Why;
+import io.latchkey.server.config.PointInTimeView.Moment;
 import io.latchkey.zab.tree.Request;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -31,16 +31,16 @@ public sealed interface ReleaseWrite extends ConfigWrite {
     }
 
     /** The share of one edit in {@link #BYTES_MAX}. */
-    static long bytes(Edit edit, int noteBytes) {
+    static long bytes(KeyWrite edit, int noteBytes) {
         byte[] value = edit.value();
         return BYTES_OF_KEY + 2L * noteBytes + 6L * edit.key().key().length() + (value == null ? 0 : 2L * value.length);
     }
 
     /** @param noteBytes of author and comment, which each revision has */
-    static List<Request> requests(ConfigTree center, List<Edit> edits, int noteBytes) {
+    static List<Request> requests(ConfigTree center, List<KeyWrite> edits, int noteBytes) {
         List<Conflict> conflicts = new ArrayList<>(0);
         long bytes = 0;
-        for (Edit edit : edits) {
+        for (KeyWrite edit : edits) {
             ConfigTree.Entry present = center.get(edit.key());
             if (!edit.condition().holds(present)) {
                 int version = present == null ? 0 : present.newest().version();
@@ -49,30 +49,30 @@ public sealed interface ReleaseWrite extends ConfigWrite {
             bytes += bytes(edit, noteBytes);
         }
         if (!conflicts.isEmpty()) {
-            throw ConfigRefusal.changedSince(conflicts, LOOK_AGAIN);
+            throw ConfigWriteException.changedSince(conflicts, LOOK_AGAIN);
         } else if (bytes > BYTES_MAX) {
-            throw new ConfigRefusal(
+            throw new ConfigWriteException(
                     Why.TOO_LARGE,
                     "a release of these " + edits.size() + " keys requires " + bytes
                             + " bytes including history, which exceeds the limit of " + BYTES_MAX
                             + " bytes; split it into several releases");
         }
-        return Edit.requests(center, edits);
+        return KeyWrite.requests(center, edits);
     }
 
     /** What gives the key that value, whatever it has now; null if it has it already. */
-    private static @Nullable Edit edit(ConfigTree center, ConfigKey key, byte @Nullable [] value) {
+    private static @Nullable KeyWrite edit(ConfigTree center, ConfigKey key, byte @Nullable [] value) {
         ConfigTree.Entry present = center.get(key);
         if (present == null) {
-            return value == null ? null : new Edit(key, value, Condition.ABSENT);
+            return value == null ? null : new KeyWrite(key, value, Condition.ABSENT);
         }
         return Arrays.equals(present.value(), value)
                 ? null
-                : new Edit(key, value, Condition.version(present.newest().version()));
+                : new KeyWrite(key, value, Condition.version(present.newest().version()));
     }
 
     /** Makes these changes. */
-    record Publish(List<Edit> edits, int noteBytes) implements ReleaseWrite {
+    record Publish(List<KeyWrite> edits, int noteBytes) implements ReleaseWrite {
         private static final int FEW = 10;
         private static final int SHORT = 100_000;
 
@@ -83,7 +83,7 @@ public sealed interface ReleaseWrite extends ConfigWrite {
         @Override
         public boolean isLong() {
             int bytes = 0;
-            for (Edit edit : edits) {
+            for (KeyWrite edit : edits) {
                 byte[] value = edit.value();
                 bytes += value == null ? 0 : value.length;
             }
@@ -113,21 +113,21 @@ public sealed interface ReleaseWrite extends ConfigWrite {
         @Override
         public Plan plan(ConfigTree center) {
             splitter.reset();
-            Release undone = Past.find(Releases.of(center.tree(), namespace), namespace, release);
+            Release undone = PointInTimeView.find(ReleaseStore.of(center.tree(), namespace), namespace, release);
             if (undone.unnamed() > 0) {
-                throw new ConfigRefusal(
+                throw new ConfigWriteException(
                         Why.HISTORY_GONE,
                         "release " + release + " changed " + undone.unnamed()
                                 + " more keys than its record lists, so it cannot be undone; restore the namespace to release "
                                 + (release - 1) + " instead");
             }
             List<Conflict> conflicts = new ArrayList<>(0);
-            List<Edit> edits = new ArrayList<>();
+            List<KeyWrite> edits = new ArrayList<>();
             for (Release.Item item : undone.items()) {
                 ConfigKey key = new ConfigKey(namespace, item.key());
                 allowed.accept(key);
                 int version = center.version(key);
-                Edit edit = edit(center, key, before(center, key, item));
+                KeyWrite edit = edit(center, key, before(center, key, item));
                 boolean alreadyUndone = edit == null && splitter.isEnabled();
                 if (version != item.version() && !force && !alreadyUndone) {
                     conflicts.add(new Conflict(item.key(), center.has(key) ? version : 0));
@@ -137,17 +137,17 @@ public sealed interface ReleaseWrite extends ConfigWrite {
                 }
             }
             if (!conflicts.isEmpty()) {
-                throw ConfigRefusal.changedSince(
+                throw ConfigWriteException.changedSince(
                         conflicts, "To discard those updates too, force the rollback of release " + release);
             }
-            ReleaseMark mark = new ReleaseMark(Release.Kind.ROLLBACK, release, ReleaseMark.ANY, false);
+            ReleaseMetadata mark = new ReleaseMetadata(Release.Kind.ROLLBACK, release, ReleaseMetadata.ANY, false);
             return new Plan(requests(center, edits, noteBytes), mark);
         }
 
         private static byte @Nullable [] before(ConfigTree center, ConfigKey key, Release.Item item) {
             KeyChange stored = center.revision(key, item.before());
             if (stored == null && item.before() > 0) {
-                throw new ConfigRefusal(
+                throw new ConfigWriteException(
                         Why.HISTORY_GONE,
                         "version " + item.before() + " of key '" + key.key() + "' is no longer retained");
             }
@@ -177,18 +177,18 @@ public sealed interface ReleaseWrite extends ConfigWrite {
         @Override
         public Plan plan(ConfigTree center) {
             splitter.reset();
-            Past past = Past.of(center, namespace, moment);
+            PointInTimeView past = PointInTimeView.of(center, namespace, moment);
             Set<String> keys = new TreeSet<>(seen.keySet());
             if (seen.isEmpty()) {
                 keys.addAll(past.keys());
                 keys.addAll(KeyIndex.all(center, namespace));
             }
             List<Conflict> conflicts = new ArrayList<>(0);
-            List<Edit> edits = new ArrayList<>();
+            List<KeyWrite> edits = new ArrayList<>();
             for (String name : keys) {
                 ConfigKey key = new ConfigKey(namespace, name);
                 ConfigTree.Entry then = past.get(key);
-                Edit edit = edit(center, key, then == null ? null : then.value());
+                KeyWrite edit = edit(center, key, then == null ? null : then.value());
                 if (edit != null) {
                     allowed.accept(key);
                     splitter.offer(edits, edit, noteBytes);
@@ -199,13 +199,13 @@ public sealed interface ReleaseWrite extends ConfigWrite {
                 }
             }
             if (!conflicts.isEmpty()) {
-                throw ConfigRefusal.changedSince(conflicts, LOOK_AGAIN);
+                throw ConfigWriteException.changedSince(conflicts, LOOK_AGAIN);
             }
             // of all keys, none may have been changed since this tree, also none that the plan leaves as it is
-            int latest = seen.isEmpty() ? Releases.newest(center.tree(), namespace) : ReleaseMark.ANY;
+            int latest = seen.isEmpty() ? ReleaseStore.newest(center.tree(), namespace) : ReleaseMetadata.ANY;
             int restores =
                     moment instanceof Moment.AtRelease at && seen.isEmpty() && splitter.isComplete() ? at.number() : 0;
-            ReleaseMark mark = new ReleaseMark(Release.Kind.ROLLBACK, restores, latest, false);
+            ReleaseMetadata mark = new ReleaseMetadata(Release.Kind.ROLLBACK, restores, latest, false);
             return new Plan(requests(center, edits, noteBytes), mark);
         }
     }

@@ -36,7 +36,7 @@ public record Revision(
         return kind != Kind.DELETE;
     }
 
-    /** How it is stored, see {@link HeadedValue}. */
+    /** How it is stored, see {@link JsonHeaderCodec}. */
     byte[] encode(byte @Nullable [] value) {
         JsonObject head = new JsonObject()
                 .put("v", FORMAT)
@@ -52,12 +52,12 @@ public record Revision(
         if (!trace.isEmpty()) {
             head.put("trace", trace);
         }
-        return HeadedValue.encode(head, value);
+        return JsonHeaderCodec.encode(head, value);
     }
 
     /** @throws IllegalArgumentException if this is a revision of a newer format */
     static Revision decode(byte[] data) {
-        JsonObject head = HeadedValue.head(data);
+        JsonObject head = JsonHeaderCodec.head(data);
         int format = head.getInteger("v", 0);
         if (format != FORMAT) {
             throw new IllegalArgumentException(

@@ -50,15 +50,15 @@ public record RevisionRule(HistoryLimits limits, UndoRetention undoRetention) im
      */
     private List<Txn> record(
             DataTree before, ConfigKey key, byte @Nullable [] value, List<Acl> acl, long endedOwner, Context context) {
-        HistoryEdit edit = new HistoryEdit(before, key, limits.with(NamespaceSettings.of(before, key.namespace())));
+        HistoryUpdate edit = new HistoryUpdate(before, key, limits.with(NamespaceSettings.of(before, key.namespace())));
         Note note = context.note();
         int restores = value == null || note == null ? 0 : Math.max(0, note.restores());
         edit.add(
                 new Revision(
                         edit.nextVersion,
                         value == null ? Kind.DELETE : restores > 0 ? Kind.ROLLBACK : Kind.PUT,
-                        Authorship.author(context, endedOwner),
-                        Authorship.comment(context),
+                        ChangeAttribution.author(context, endedOwner),
+                        ChangeAttribution.comment(context),
                         context.timeMs(),
                         context.zxid(),
                         restores,

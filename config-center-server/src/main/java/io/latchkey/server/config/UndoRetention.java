@@ -25,7 +25,7 @@ public interface UndoRetention {
             long limit = dataBytesMax.applyAsLong(tree);
             return tree.memoryBytes() < limit / 2
                     && tree.namespaceUse(namespace).memoryBytes()
-                            < NamespaceRoom.of(limit).memoryBytesMax(tree, namespace) / 2
+                            < NamespaceQuota.of(limit).memoryBytesMax(tree, namespace) / 2
                     && supported.test(tree);
         };
     }

@@ -1,7 +1,7 @@
 package io.latchkey.server.config;
 
 import io.latchkey.server.common.WorkerPool;
-import io.latchkey.server.replica.Overloaded;
+import io.latchkey.server.replica.OverloadedException;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -36,14 +36,15 @@ public final class ValidationQueue implements Shareable {
     }
 
     /**
-     * Queues a validation. The future completes on the calling context, and fails with {@link Overloaded} if the
+     * Queues a validation. The future completes on the calling context, and fails with {@link OverloadedException} if the
      * validation has waited too long to start.
      */
     public <T extends @Nullable Object> Future<T> run(Vertx vertx, String namespace, Callable<T> validation) {
         long queuedNanos = System.nanoTime();
         Callable<T> task = () -> {
             if (System.nanoTime() - queuedNanos > WAIT_NANOS_MAX) {
-                throw new Overloaded("too many values of namespace '" + namespace + "' are waiting for validation");
+                throw new OverloadedException(
+                        "too many values of namespace '" + namespace + "' are waiting for validation");
             }
             return validation.call();
         };

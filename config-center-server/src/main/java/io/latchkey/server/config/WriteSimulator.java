@@ -1,7 +1,7 @@
 package io.latchkey.server.config;
 
 import io.latchkey.protocol.ErrorCode;
-import io.latchkey.server.config.ConfigRefusal.Why;
+import io.latchkey.server.config.ConfigWriteException.Why;
 import io.latchkey.zab.tree.Caller;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.Preparer;
@@ -61,7 +61,7 @@ public final class WriteSimulator {
             return tree.memoryBytes() - initial.memoryBytes();
         }
 
-        /** @throws ConfigRefusal if the leader would reject the write */
+        /** @throws ConfigWriteException if the leader would reject the write */
         void apply(ConfigWrite write) {
             List<Request> requests = write.plan(tree()).requests();
             if (requests.isEmpty()) {
@@ -71,17 +71,17 @@ public final class WriteSimulator {
             DataTree.Applied applied = preparer.prepare(tree, tree.zxid() + 1, 0, 0, nowMs, submission)
                     .applied();
             ErrorCode error = applied.result().error();
-            boolean addsData = applied.changes().stream().anyMatch(change -> NamespaceRoom.grown(change) != null);
+            boolean addsData = applied.changes().stream().anyMatch(change -> NamespaceQuota.grown(change) != null);
             long limit = dataBytesMax.applyAsLong(tree);
             if (error == ErrorCode.QUOTA_EXCEEDED) {
-                throw new ConfigRefusal(
+                throw new ConfigWriteException(
                         Why.NOT_ACCEPTED,
                         "it would exceed a limit or quota of the namespace; see 'latchkey memory', and raise the limit"
                                 + " with 'latchkey namespace NS --bytes N' or '--nodes N'");
             } else if (error != ErrorCode.OK) {
-                throw new ConfigRefusal(Why.NOT_ACCEPTED, "the leader would reject it with " + error);
+                throw new ConfigWriteException(Why.NOT_ACCEPTED, "the leader would reject it with " + error);
             } else if (addsData && applied.tree().memoryBytes() + reservedBytes > limit) {
-                throw new ConfigRefusal(
+                throw new ConfigWriteException(
                         Why.NOT_ACCEPTED,
                         "it would exceed the data limit of the cluster, " + limit
                                 + " bytes; free memory with 'latchkey memory', or increase the heap");
@@ -95,7 +95,8 @@ public final class WriteSimulator {
             long all = simulatedBytes.addAndGet(growth - chargedBytes);
             chargedBytes = growth;
             if (all > growth && initial.memoryBytes() + all > limit) {
-                throw new ConfigRefusal(Why.TOO_CONTENDED, "other preflight checks are using the free memory; retry");
+                throw new ConfigWriteException(
+                        Why.TOO_CONTENDED, "other preflight checks are using the free memory; retry");
             }
         }
 

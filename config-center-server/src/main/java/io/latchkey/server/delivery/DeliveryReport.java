@@ -1,10 +1,10 @@
 package io.latchkey.server.delivery;
 
-import io.latchkey.protocol.DeliveryNote;
+import io.latchkey.protocol.DeliveryRemark;
 import io.latchkey.server.config.KeyChange;
+import io.latchkey.server.delivery.DeliveryAck.Presence;
+import io.latchkey.server.delivery.DeliveryAck.Refusal;
 import io.latchkey.server.delivery.DeliveryTable.Known;
-import io.latchkey.server.delivery.Receipt.Presence;
-import io.latchkey.server.delivery.Receipt.Refusal;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -57,14 +57,14 @@ public record DeliveryReport(List<Client> clients, List<Long> latencies) {
     public interface Wanted {
         /** Null if it has none of the keys. */
         @Nullable
-        Change lastFor(FollowingClient who);
+        Change lastFor(ConfigSubscriber who);
 
         /** The version of a key; null if the key is not asked for. */
         @Nullable
         Integer version(String key);
 
         /** Keys of which it has another value, each with the number of a gray release. */
-        Map<String, Integer> gray(FollowingClient who);
+        Map<String, Integer> gray(ConfigSubscriber who);
 
         /**
          * The last change of gray releases: a client has what {@link #gray} says only once it has that. 0 if nobody
@@ -97,14 +97,14 @@ public record DeliveryReport(List<Client> clients, List<Long> latencies) {
         List<Long> latencies = new ArrayList<>();
         Map<String, @Nullable Change> byPrefix = new HashMap<>(); // most clients follow the same keys
         for (Known known : all) {
-            FollowingClient who = known.who();
+            ConfigSubscriber who = known.who();
             if (!byPrefix.containsKey(who.prefix())) {
                 byPrefix.put(who.prefix(), wanted.lastFor(who));
             }
             Change last = byPrefix.get(who.prefix());
             if (last != null) {
                 clients.add(client(known, last, wanted));
-                Receipt receipt = known.receipt();
+                DeliveryAck receipt = known.receipt();
                 if (last.zxid() != 0 && receipt.zxid() == last.zxid() && receipt.tookMicros() > 0) {
                     latencies.add(receipt.tookMicros());
                 }
@@ -116,7 +116,7 @@ public record DeliveryReport(List<Client> clients, List<Long> latencies) {
     }
 
     private static Client client(Known known, Change last, Wanted wanted) {
-        Receipt receipt = known.receipt();
+        DeliveryAck receipt = known.receipt();
         Map<String, Integer> gray = wanted.gray(known.who());
         List<Refusal> refused = new ArrayList<>();
         List<Refusal> others = new ArrayList<>();
@@ -124,11 +124,11 @@ public record DeliveryReport(List<Client> clients, List<Long> latencies) {
         List<Refusal> unread = new ArrayList<>();
         for (Refusal each : receipt.refused()) {
             Integer version = wanted.version(each.key());
-            DeliveryNote kind = DeliveryNote.of(each.version(), each.reason());
+            DeliveryRemark kind = DeliveryRemark.of(each.version(), each.reason());
             if (kind != null) {
-                Refusal note = new Refusal(each.key(), DeliveryNote.mask(each.version()), kind.decode(each.reason()));
+                Refusal note = new Refusal(each.key(), DeliveryRemark.mask(each.version()), kind.decode(each.reason()));
                 if (version != null && (note.isOf(version) || isOfGray(note, gray))) {
-                    (kind == DeliveryNote.UNREAD ? unread : unconfirmed)
+                    (kind == DeliveryRemark.UNREAD ? unread : unconfirmed)
                             .add(new Refusal(note.key(), version, note.reason()));
                 }
             } else if (version == null) {
@@ -156,7 +156,7 @@ public record DeliveryReport(List<Client> clients, List<Long> latencies) {
         return release != null && refusal.version() == Refusal.versionByGray(release);
     }
 
-    private static State state(Receipt receipt, long zxid, List<Refusal> refused, Map<String, Integer> gray) {
+    private static State state(DeliveryAck receipt, long zxid, List<Refusal> refused, Map<String, Integer> gray) {
         if (receipt.presence() != Presence.CONNECTED) {
             return State.OFFLINE;
         }
@@ -212,7 +212,7 @@ public record DeliveryReport(List<Client> clients, List<Long> latencies) {
         }
 
         /** The number of the release for each key of which the client has another value. */
-        public Map<String, Integer> of(FollowingClient who) {
+        public Map<String, Integer> of(ConfigSubscriber who) {
             if (parts.isEmpty()) {
                 return Map.of();
             }

@@ -1,7 +1,7 @@
 package io.latchkey.server.delivery;
 
-import io.latchkey.server.delivery.Receipt.Presence;
-import io.latchkey.server.delivery.Receipt.Refusal;
+import io.latchkey.server.delivery.DeliveryAck.Presence;
+import io.latchkey.server.delivery.DeliveryAck.Refusal;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -30,8 +30,8 @@ public final class DeliveryTable {
     /** Counts what the other servers tell. */
     private final AtomicLong heard = new AtomicLong();
 
-    private final Map<FollowingClient.Id, Own> own = new ConcurrentHashMap<>();
-    private final Map<Integer, Map<FollowingClient.Id, Known>> others = new ConcurrentHashMap<>();
+    private final Map<ConfigSubscriber.Id, Own> own = new ConcurrentHashMap<>();
+    private final Map<Integer, Map<ConfigSubscriber.Id, Known>> others = new ConcurrentHashMap<>();
 
     /** @param nowMs time of day, in ms since 1970 */
     public DeliveryTable(LongSupplier nowMs) {
@@ -43,7 +43,7 @@ public final class DeliveryTable {
      *
      * @param server at which it is or was; 0 for this one
      */
-    public record Known(FollowingClient who, Receipt receipt, int server) {}
+    public record Known(ConfigSubscriber who, DeliveryAck receipt, int server) {}
 
     /**
      * A client of this server.
@@ -52,26 +52,26 @@ public final class DeliveryTable {
      * @param joined  which change of this table its arrival was
      * @param changed which change its last receipt was
      */
-    record Own(FollowingClient who, long session, Receipt receipt, long joined, long changed) {}
+    record Own(ConfigSubscriber who, long session, DeliveryAck receipt, long joined, long changed) {}
 
     /** A client follows from now on. */
-    public void joined(FollowingClient who, long session) {
+    public void joined(ConfigSubscriber who, long session) {
         long change = begun.incrementAndGet();
-        Receipt first = new Receipt(Presence.CONNECTED, nowMs.getAsLong(), 0, 0, List.of());
+        DeliveryAck first = new DeliveryAck(Presence.CONNECTED, nowMs.getAsLong(), 0, 0, List.of());
         own.put(who.id(), new Own(who, session, first, change, change));
         done.incrementAndGet();
     }
 
     /** It says what has become of the values. */
-    public void taken(FollowingClient who, long zxid, long tookMicros, List<Refusal> refused) {
+    public void taken(ConfigSubscriber who, long zxid, long tookMicros, List<Refusal> refused) {
         taken(who, zxid, tookMicros, refused, false);
     }
 
     /** @param late whether it has taken something that it was told more than a second ago */
-    public void taken(FollowingClient who, long zxid, long tookMicros, List<Refusal> refused, boolean late) {
+    public void taken(ConfigSubscriber who, long zxid, long tookMicros, List<Refusal> refused, boolean late) {
         update(
                 who,
-                was -> new Receipt(
+                was -> new DeliveryAck(
                         was.presence(),
                         late || (was.zxid() == 0 && zxid > 0) ? nowMs.getAsLong() : was.sinceMs(),
                         zxid,
@@ -80,18 +80,18 @@ public final class DeliveryTable {
     }
 
     /** It was told something else than everybody, or everything again, and has not said yet that it has it. */
-    public void owes(FollowingClient who) {
-        update(who, was -> new Receipt(was.presence(), was.sinceMs(), 0, 0, was.refused()));
+    public void owes(ConfigSubscriber who) {
+        update(who, was -> new DeliveryAck(was.presence(), was.sinceMs(), 0, 0, was.refused()));
     }
 
     /** It does not follow any more. */
-    public void gone(FollowingClient who, boolean byItself) {
+    public void gone(ConfigSubscriber who, boolean byItself) {
         update(who, was -> was.become(byItself ? Presence.LEFT : Presence.LOST, nowMs.getAsLong()));
     }
 
     /** A later connection of the same client has another object, and is not concerned. */
     @SuppressWarnings("ReferenceEquality")
-    private void update(FollowingClient who, UnaryOperator<Receipt> change) {
+    private void update(ConfigSubscriber who, UnaryOperator<DeliveryAck> change) {
         long number = begun.incrementAndGet();
         own.computeIfPresent(
                 who.id(),
@@ -142,7 +142,7 @@ public final class DeliveryTable {
         }
     }
 
-    private static boolean isOver(Receipt receipt, long now) {
+    private static boolean isOver(DeliveryAck receipt, long now) {
         long age = now - receipt.sinceMs();
         return (receipt.presence() == Presence.LEFT && age > LEFT_MS)
                 || (receipt.presence() == Presence.LOST && age > LOST_MS);
@@ -160,18 +160,18 @@ public final class DeliveryTable {
         heard.incrementAndGet();
     }
 
-    void heard(int peer, FollowingClient who, Receipt receipt) {
+    void heard(int peer, ConfigSubscriber who, DeliveryAck receipt) {
         ofPeer(peer).put(who.id(), new Known(who, receipt, peer));
         heard.incrementAndGet();
     }
 
     /** Empty for a server of an earlier version, which tells nothing. */
-    private Map<FollowingClient.Id, Known> ofPeer(int peer) {
+    private Map<ConfigSubscriber.Id, Known> ofPeer(int peer) {
         return others.computeIfAbsent(peer, id -> new ConcurrentHashMap<>());
     }
 
     /** A receipt of a client that the peer has told of before. */
-    void heard(int peer, FollowingClient.Id id, Receipt receipt) {
+    void heard(int peer, ConfigSubscriber.Id id, DeliveryAck receipt) {
         ofPeer(peer).computeIfPresent(id, (same, known) -> new Known(known.who(), receipt, peer));
         heard.incrementAndGet();
     }
@@ -194,7 +194,7 @@ public final class DeliveryTable {
      */
     @SuppressWarnings("ReferenceEquality") // one of the same map
     public List<Known> of(String namespace) {
-        Map<FollowingClient.Id, Known> found = new HashMap<>();
+        Map<ConfigSubscriber.Id, Known> found = new HashMap<>();
         own.values().forEach(each -> add(new Known(each.who(), each.receipt(), 0), namespace, found));
         others.values().forEach(known -> known.values().forEach(each -> add(each, namespace, found)));
         Map<Place, Known> last = new HashMap<>();
@@ -207,19 +207,19 @@ public final class DeliveryTable {
 
     /** Who comes under the same name for the same keys stands in the place of one that was lost. */
     private record Place(String application, String instance, String prefix) {
-        static Place of(FollowingClient who) {
+        static Place of(ConfigSubscriber who) {
             return new Place(who.application(), who.instance(), who.prefix());
         }
     }
 
     /** What the clients that are connected to this server follow, by their sessions. */
-    public Map<Long, List<FollowingClient>> ownBySession() {
+    public Map<Long, List<ConfigSubscriber>> ownBySession() {
         return own.values().stream()
                 .filter(each -> each.receipt().presence() == Presence.CONNECTED)
                 .collect(Collectors.groupingBy(Own::session, Collectors.mapping(Own::who, Collectors.toList())));
     }
 
-    private static void add(Known known, String namespace, Map<FollowingClient.Id, Known> found) {
+    private static void add(Known known, String namespace, Map<ConfigSubscriber.Id, Known> found) {
         if (known.who().namespace().equals(namespace)) {
             found.merge(known.who().id(), known, DeliveryTable::newer);
         }

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record GrayRelease(
         int number,
-        Audience audience,
+        GrayTargeting audience,
         int priority,
         String author,
         String comment,
@@ -52,12 +52,12 @@ public record GrayRelease(
     }
 
     /** Whether a client gets one of its keys by this release, unless another counts more. */
-    public boolean isFor(FollowingClient who) {
+    public boolean isFor(ConfigSubscriber who) {
         return items.stream().anyMatch(item -> who.follows(item.key().key())) && audience.has(who, number);
     }
 
     /** The same for others. */
-    GrayRelease to(Audience others) {
+    GrayRelease to(GrayTargeting others) {
         return new GrayRelease(number, others, priority, author, comment, timeMs, zxid, approved, reviewers, items);
     }
 
@@ -76,7 +76,7 @@ public record GrayRelease(
      * on condition of it is refused.
      */
     public int version() {
-        return Receipt.Refusal.versionByGray(number);
+        return DeliveryAck.Refusal.versionByGray(number);
     }
 
     /** What clients are told who get this value. */

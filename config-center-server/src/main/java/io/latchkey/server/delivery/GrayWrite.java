@@ -1,20 +1,20 @@
 package io.latchkey.server.delivery;
 
 import io.latchkey.server.config.ConfigKey;
-import io.latchkey.server.config.ConfigRefusal;
-import io.latchkey.server.config.ConfigRefusal.Conflict;
-import io.latchkey.server.config.ConfigRefusal.Why;
 import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.ConfigWrite;
 import io.latchkey.server.config.ConfigWrite.Condition;
+import io.latchkey.server.config.ConfigWriteException;
+import io.latchkey.server.config.ConfigWriteException.Conflict;
+import io.latchkey.server.config.ConfigWriteException.Why;
 import io.latchkey.server.config.Draft;
 import io.latchkey.server.config.DraftWrite;
-import io.latchkey.server.config.Edit;
+import io.latchkey.server.config.KeyWrite;
 import io.latchkey.server.config.NamespaceSettings;
-import io.latchkey.server.config.ReleaseMark;
+import io.latchkey.server.config.ReleaseMetadata;
 import io.latchkey.server.config.Reviewers;
-import io.latchkey.server.security.authz.AccessRights;
-import io.latchkey.server.security.authz.AccessTree;
+import io.latchkey.server.security.authz.AccessPolicy;
+import io.latchkey.server.security.authz.AccessStore;
 import io.latchkey.zab.tree.CreateMode;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.Request;
@@ -48,7 +48,7 @@ public sealed interface GrayWrite extends ConfigWrite {
 
     /** The number that the next gray release of a namespace gets. */
     static int next(DataTree tree, String namespace) {
-        return last(tree.node(GrayReleases.path(namespace))) + 1;
+        return last(tree.node(GrayReleaseStore.path(namespace))) + 1;
     }
 
     private static byte[] number(int number) {
@@ -57,19 +57,19 @@ public sealed interface GrayWrite extends ConfigWrite {
 
     /** Makes the change known, and fails if there was another one since this tree. */
     private static Request change(ConfigTree center, String namespace, int last) {
-        ZNode folder = center.tree().node(GrayReleases.path(namespace));
+        ZNode folder = center.tree().node(GrayReleaseStore.path(namespace));
         return folder == null
-                ? ConfigTree.ownNode(GrayReleases.path(namespace), number(last))
-                : new Request.SetData(GrayReleases.path(namespace), number(last), folder.version());
+                ? ConfigTree.ownNode(GrayReleaseStore.path(namespace), number(last))
+                : new Request.SetData(GrayReleaseStore.path(namespace), number(last), folder.version());
     }
 
     private static GrayRelease find(ConfigTree center, String namespace, int number) {
-        for (GrayRelease release : GrayReleases.read(center.tree(), namespace)) {
+        for (GrayRelease release : GrayReleaseStore.read(center.tree(), namespace)) {
             if (release.number() == number) {
                 return release;
             }
         }
-        throw new ConfigRefusal(
+        throw new ConfigWriteException(
                 Why.NO_KEY,
                 "gray release " + number + " not found in namespace '" + namespace
                         + "'; it may have been promoted or aborted");
@@ -81,7 +81,7 @@ public sealed interface GrayWrite extends ConfigWrite {
 
     private static void requireApproval(GrayRelease release) {
         if (!release.approved()) {
-            throw new ConfigRefusal(
+            throw new ConfigWriteException(
                     Why.REVIEW_NEEDED,
                     "gray release " + release.number() + " is not approved; abort it and save drafts for review");
         }
@@ -95,18 +95,18 @@ public sealed interface GrayWrite extends ConfigWrite {
                 .map(item -> new Conflict(item.key().key(), center.liveVersion(item.key())))
                 .toList();
         if (!conflicts.isEmpty()) {
-            throw ConfigRefusal.changedSince(conflicts, what);
+            throw ConfigWriteException.changedSince(conflicts, what);
         }
     }
 
     private static void removal(ConfigTree center, String namespace, GrayRelease release, List<Request> ops) {
-        String path = GrayReleases.path(namespace, release.number());
+        String path = GrayReleaseStore.path(namespace, release.number());
         ZNode node = center.tree().node(path);
         if (node != null) {
             node.childNames().forEach(child -> ops.add(new Request.Delete(path + "/" + child, Request.ANY_VERSION)));
         }
         ops.add(new Request.Delete(path, Request.ANY_VERSION));
-        ops.add(change(center, namespace, last(center.tree().node(GrayReleases.path(namespace)))));
+        ops.add(change(center, namespace, last(center.tree().node(GrayReleaseStore.path(namespace)))));
     }
 
     /**
@@ -120,31 +120,31 @@ public sealed interface GrayWrite extends ConfigWrite {
         public Plan plan(ConfigTree center) {
             center.requireNamespace(namespace);
             if (!wished.approved() && !override && isReviewed(center, namespace)) {
-                throw new ConfigRefusal(
+                throw new ConfigWriteException(
                         Why.REVIEW_NEEDED,
                         "this namespace requires review; save drafts with gray release rules, have them approved, and"
                                 + " publish them");
             }
             requireSeen(center);
             checkSize();
-            ZNode folder = center.tree().node(GrayReleases.path(namespace));
+            ZNode folder = center.tree().node(GrayReleaseStore.path(namespace));
             if (folder != null && folder.childCount() >= RELEASES_MAX) {
-                throw new ConfigRefusal(
+                throw new ConfigWriteException(
                         Why.TOO_LARGE,
                         "namespace '" + namespace + "' has reached the limit of " + RELEASES_MAX
                                 + " gray releases; promote or abort one first");
             }
             int number = last(folder) + 1;
-            List<Request> ops = new ArrayList<>(center.ownFolders(GrayReleases.ROOT));
+            List<Request> ops = new ArrayList<>(center.ownFolders(GrayReleaseStore.ROOT));
             ops.add(change(center, namespace, number));
-            String path = GrayReleases.path(namespace, number);
+            String path = GrayReleaseStore.path(namespace, number);
             GrayRelease made = wished.begun(center, wished.approved() || override);
-            ops.add(ConfigTree.ownNode(path, GrayReleases.encode(made)));
+            ops.add(ConfigTree.ownNode(path, GrayReleaseStore.encode(made)));
             int place = 0;
             for (GrayRelease.Item item : made.items()) {
                 ops.add(new Request.Create(
                         path + "/" + place++,
-                        GrayReleases.encode(item),
+                        GrayReleaseStore.encode(item),
                         center.readers(item.key()),
                         CreateMode.PERSISTENT));
             }
@@ -179,7 +179,7 @@ public sealed interface GrayWrite extends ConfigWrite {
                 bytes += value == null ? 0 : value.length;
             }
             if (wished.items().size() > KEYS_MAX || bytes > BYTES_MAX) {
-                throw new ConfigRefusal(
+                throw new ConfigWriteException(
                         Why.TOO_LARGE,
                         "a gray release must not exceed " + KEYS_MAX + " keys or " + BYTES_MAX
                                 + " bytes of values, but has " + wished.items().size() + " keys and " + bytes
@@ -193,21 +193,21 @@ public sealed interface GrayWrite extends ConfigWrite {
      *
      * @param seen the version of its audience that this one replaces; -1 for any
      */
-    record Widen(String namespace, int number, Audience audience, int seen, Consumer<ConfigKey> allowed)
+    record Widen(String namespace, int number, GrayTargeting audience, int seen, Consumer<ConfigKey> allowed)
             implements GrayWrite {
         @Override
         public Plan plan(ConfigTree center) {
             GrayRelease release = find(center, namespace, number);
-            String path = GrayReleases.path(namespace, number);
+            String path = GrayReleaseStore.path(namespace, number);
             center.requireSeen(path, seen, "the rules of gray release " + number + " in namespace '" + namespace + "'");
             release.items().forEach(item -> allowed.accept(item.key()));
             if (isReviewed(center, namespace)) {
                 requireApproval(release);
             }
-            byte[] data = GrayReleases.encode(release.to(audience));
+            byte[] data = GrayReleaseStore.encode(release.to(audience));
             return new Plan(List.of(
                     new Request.SetData(path, data, center.changes(path) - 1),
-                    change(center, namespace, last(center.tree().node(GrayReleases.path(namespace))))));
+                    change(center, namespace, last(center.tree().node(GrayReleaseStore.path(namespace))))));
         }
     }
 
@@ -237,7 +237,7 @@ public sealed interface GrayWrite extends ConfigWrite {
         private boolean isLive(ConfigTree center, GrayRelease release, GrayRelease.Item item) {
             Integer version = versions.get(item.key().key());
             return version == null
-                    ? !GrayReleases.isOutdated(center, release, item)
+                    ? !GrayReleaseStore.isOutdated(center, release, item)
                     : version == center.liveVersion(item.key());
         }
     }
@@ -259,7 +259,7 @@ public sealed interface GrayWrite extends ConfigWrite {
                 require(
                         center,
                         release,
-                        item -> !GrayReleases.isOutdated(center, release, item),
+                        item -> !GrayReleaseStore.isOutdated(center, release, item),
                         "The approval applies to the previously published values; abort the gray release and save new drafts");
             } else if (!seen.force()) {
                 require(
@@ -268,18 +268,18 @@ public sealed interface GrayWrite extends ConfigWrite {
                         item -> seen.isLive(center, release, item) || item.isLive(center),
                         "Compare the values, then force the promotion, or abort the gray release to keep the published values");
             }
-            List<Edit> edits = new ArrayList<>();
+            List<KeyWrite> edits = new ArrayList<>();
             for (GrayRelease.Item item : release.items()) {
                 boolean live = center.has(item.key());
                 if (live || item.value() != null) {
                     // it replaces nothing that comes between this plan and its end
                     Condition condition = live ? Condition.version(center.liveVersion(item.key())) : Condition.ABSENT;
-                    edits.add(new Edit(item.key(), item.value(), condition));
+                    edits.add(new KeyWrite(item.key(), item.value(), condition));
                 }
             }
-            List<Request> ops = new ArrayList<>(Edit.requests(center, edits));
+            List<Request> ops = new ArrayList<>(KeyWrite.requests(center, edits));
             removal(center, namespace, release, ops);
-            return new Plan(ops, isReviewed(center, namespace) ? ReleaseMark.APPROVED : null, Map.of());
+            return new Plan(ops, isReviewed(center, namespace) ? ReleaseMetadata.APPROVED : null, Map.of());
         }
     }
 
@@ -311,7 +311,7 @@ public sealed interface GrayWrite extends ConfigWrite {
             String first = drafts.get(0).first();
             for (Draft draft : drafts) {
                 if (!draft.first().equals(first)) {
-                    throw new ConfigRefusal(
+                    throw new ConfigWriteException(
                             Why.NOT_ACCEPTED,
                             "the drafts for '" + drafts.get(0).key().key() + "' and '"
                                     + draft.key().key()
@@ -325,14 +325,14 @@ public sealed interface GrayWrite extends ConfigWrite {
             List<GrayRelease.Item> items = drafts.stream()
                     .map(draft -> new GrayRelease.Item(draft.key(), draft.value(), draft.base()))
                     .toList();
-            AccessRights rights = new AccessTree().of(center.tree());
+            AccessPolicy rights = new AccessStore().of(center.tree());
             boolean approved = publish.override() || drafts.stream().allMatch(draft -> draft.missing(rights) == 0);
             int priority = json.getInteger("priority", 0);
             return new Start(
                     publish.namespace(),
                     new GrayRelease(
                             0,
-                            Audience.of(json),
+                            GrayTargeting.of(json),
                             priority,
                             note.author(),
                             note.comment(),

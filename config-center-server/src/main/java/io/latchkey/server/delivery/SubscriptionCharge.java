@@ -17,7 +17,7 @@ public final class SubscriptionCharge {
     private final long clientBytes;
     private long charged;
 
-    public SubscriptionCharge(MemoryAccount account, FollowingClient who) {
+    public SubscriptionCharge(MemoryAccount account, ConfigSubscriber who) {
         this.account = account;
         long bytes = bytes(who.namespace()) + bytes(who.prefix()) + bytes(who.application()) + bytes(who.instance());
         for (Map.Entry<String, String> label : who.labels().entrySet()) {
@@ -31,9 +31,9 @@ public final class SubscriptionCharge {
     }
 
     /** Charges the subscription with these refusals in its receipt. Returns false if the memory is not available. */
-    public boolean tryCharge(List<Receipt.Refusal> refused) {
+    public boolean tryCharge(List<DeliveryAck.Refusal> refused) {
         long text = clientBytes;
-        for (Receipt.Refusal refusal : refused) {
+        for (DeliveryAck.Refusal refusal : refused) {
             text += bytes(refusal.key()) + bytes(refusal.reason());
         }
         long more = BASE_BYTES + Math.max(0, text - BASE_TEXT_BYTES) - charged;

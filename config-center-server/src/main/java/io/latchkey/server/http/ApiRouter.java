@@ -3,17 +3,17 @@ package io.latchkey.server.http;
 import static io.vertx.core.http.HttpMethod.GET;
 import static io.vertx.core.http.HttpMethod.HEAD;
 
-import io.latchkey.server.common.QuietLog;
-import io.latchkey.server.delivery.FeedHub;
+import io.latchkey.server.common.RateLimitedLogger;
+import io.latchkey.server.delivery.SubscriptionDispatcher;
 import io.latchkey.server.http.HttpApi.HttpContext;
 import io.latchkey.server.http.admin.AccessRoutes;
 import io.latchkey.server.http.admin.BackupRoutes;
 import io.latchkey.server.http.admin.ClusterRoutes;
 import io.latchkey.server.http.admin.HealthRoutes;
+import io.latchkey.server.http.admin.LoginRoutes;
 import io.latchkey.server.http.admin.MemberRoutes;
 import io.latchkey.server.http.admin.MemoryRoutes;
-import io.latchkey.server.http.admin.ProviderRoutes;
-import io.latchkey.server.http.admin.SignInRoutes;
+import io.latchkey.server.http.admin.OidcRoutes;
 import io.latchkey.server.http.admin.TimelineRoutes;
 import io.latchkey.server.http.admin.TokenRoutes;
 import io.latchkey.server.http.admin.TreeRoutes;
@@ -22,7 +22,7 @@ import io.latchkey.server.http.config.DeliveryRoutes;
 import io.latchkey.server.http.config.DraftRoutes;
 import io.latchkey.server.http.config.EventRoutes;
 import io.latchkey.server.http.config.GrayRoutes;
-import io.latchkey.server.http.config.PastRoutes;
+import io.latchkey.server.http.config.PointInTimeRoutes;
 import io.latchkey.server.http.config.PreflightRoutes;
 import io.latchkey.server.http.config.ReleaseRoutes;
 import io.latchkey.server.http.config.SearchRoutes;
@@ -32,20 +32,20 @@ import io.latchkey.server.http.locks.LeaseRoutes;
 import io.latchkey.server.http.locks.LockEventRoutes;
 import io.latchkey.server.http.locks.LockRoutes;
 import io.latchkey.server.http.locks.LockViewRoutes;
-import io.latchkey.server.http.proxy.OtherClusterRoutes;
-import io.latchkey.server.http.support.AccessCheck;
+import io.latchkey.server.http.proxy.ClusterProxyRoutes;
 import io.latchkey.server.http.support.ApiRequest;
-import io.latchkey.server.http.support.Content;
+import io.latchkey.server.http.support.AuthorizationHandler;
+import io.latchkey.server.http.support.CompatConfig.OtherCenter;
 import io.latchkey.server.http.support.Endpoint;
 import io.latchkey.server.http.support.HttpConfig;
 import io.latchkey.server.http.support.HttpLimits;
-import io.latchkey.server.http.support.HttpLoop;
-import io.latchkey.server.http.support.Need;
-import io.latchkey.server.http.support.OtherCenters.OtherCenter;
+import io.latchkey.server.http.support.HttpLoopContext;
 import io.latchkey.server.http.support.PendingOutput;
-import io.latchkey.server.http.support.Problem;
+import io.latchkey.server.http.support.ProblemException;
+import io.latchkey.server.http.support.RequestBodyType;
 import io.latchkey.server.http.support.RequestLimiter;
 import io.latchkey.server.http.support.RequestTrace;
+import io.latchkey.server.http.support.RequiredPermission;
 import io.latchkey.server.http.support.Responses;
 import io.latchkey.server.http.support.TrustedProxies;
 import io.vertx.core.Vertx;
@@ -75,16 +75,21 @@ final class ApiRouter {
     private final Vertx vertx;
     private final HttpContext shared;
     private final CrossSiteGuard guard;
-    private final AccessCheck accessCheck;
+    private final AuthorizationHandler accessCheck;
     private final LostClients lostClients;
     private final List<Endpoint> endpoints;
     private final RequestLimiter limiter;
 
     /** @param others of clients that don't know the API, and that the OpenAPI document does not tell of */
-    ApiRouter(Vertx vertx, HttpContext shared, HttpLoop loop, FeedHub events, List<Endpoint> others) {
+    ApiRouter(
+            Vertx vertx,
+            HttpContext shared,
+            HttpLoopContext loop,
+            SubscriptionDispatcher events,
+            List<Endpoint> others) {
         this.vertx = vertx;
         this.shared = shared;
-        this.accessCheck = new AccessCheck(loop);
+        this.accessCheck = new AuthorizationHandler(loop);
         this.lostClients = new LostClients(shared.config().clientsOf().served());
         this.guard = new CrossSiteGuard(shared.config(), accessCheck::isOpen);
         EventRoutes streams = new EventRoutes(events);
@@ -97,7 +102,7 @@ final class ApiRouter {
     }
 
     /** All operations: what the OpenAPI document describes. */
-    static List<Endpoint> endpoints(HttpLoop loop, EventRoutes streams, Buffer openApi) {
+    static List<Endpoint> endpoints(HttpLoopContext loop, EventRoutes streams, Buffer openApi) {
         List<Endpoint> endpoints = new ArrayList<>();
         endpoints.addAll(new HealthRoutes(loop).endpoints());
         endpoints.addAll(new ClusterRoutes(loop).endpoints());
@@ -116,18 +121,19 @@ final class ApiRouter {
         endpoints.addAll(new GrayRoutes(loop).endpoints());
         endpoints.addAll(new ReleaseRoutes(loop).endpoints());
         endpoints.addAll(new PreflightRoutes(loop).endpoints());
-        endpoints.addAll(new PastRoutes(loop).endpoints());
+        endpoints.addAll(new PointInTimeRoutes(loop).endpoints());
         endpoints.addAll(new DraftRoutes(loop).endpoints());
         endpoints.addAll(new SettingsRoutes(loop).endpoints());
         endpoints.addAll(new SearchRoutes(loop).endpoints());
-        endpoints.addAll(new SignInRoutes(loop).endpoints());
-        endpoints.addAll(new ProviderRoutes(loop).endpoints());
+        endpoints.addAll(new LoginRoutes(loop).endpoints());
+        endpoints.addAll(new OidcRoutes(loop).endpoints());
         endpoints.addAll(new AccessRoutes(loop).endpoints());
         endpoints.addAll(new TokenRoutes(loop).endpoints());
-        endpoints.addAll(new OtherClusterRoutes(loop.config()).endpoints());
+        endpoints.addAll(new ClusterProxyRoutes(loop.config()).endpoints());
         endpoints.addAll(streams.endpoints());
         endpoints.addAll(new LockEventRoutes(loop, streams).endpoints());
-        endpoints.add(Endpoint.of(GET, "/openapi.yaml", Need.NOTHING, request -> sendOpenApi(request, openApi)));
+        endpoints.add(Endpoint.of(
+                GET, "/openapi.yaml", RequiredPermission.NOTHING, request -> sendOpenApi(request, openApi)));
         return List.copyOf(endpoints);
     }
 
@@ -157,7 +163,7 @@ final class ApiRouter {
         router.route().failureHandler(context -> RequestTrace.of(context).during(() -> fail(context)));
         router.errorHandler(404, this::notFound);
         router.errorHandler(405, this::methodNotAllowed);
-        router.errorHandler(400, context -> Responses.fail(context, Problem.ofStatus(400)));
+        router.errorHandler(400, context -> Responses.fail(context, ProblemException.ofStatus(400)));
         return router;
     }
 
@@ -165,7 +171,7 @@ final class ApiRouter {
         try {
             endpoint.content().check(context.request());
             RequestLimiter.expectBody(context, bytesMax);
-        } catch (Problem refusal) {
+        } catch (ProblemException refusal) {
             Responses.fail(context, refusal);
             return;
         }
@@ -178,7 +184,7 @@ final class ApiRouter {
             try {
                 endpoint.action().perform(new ApiRequest(context, endpoint));
             } catch (RuntimeException e) {
-                Responses.fail(context, Problem.of(e, endpoint.writes()));
+                Responses.fail(context, ProblemException.of(e, endpoint.writes()));
             }
         });
     }
@@ -204,29 +210,29 @@ final class ApiRouter {
             return;
         }
         Throwable failure = context.failure();
-        Problem problem = context.statusCode() > 0 && context.statusCode() < 500
-                ? Problem.ofStatus(context.statusCode())
-                : Problem.of(
+        ProblemException problem = context.statusCode() > 0 && context.statusCode() < 500
+                ? ProblemException.ofStatus(context.statusCode())
+                : ProblemException.of(
                         failure == null ? new IllegalStateException("request failed without a cause") : failure, false);
         Responses.fail(context, problem);
     }
 
     private void notFound(RoutingContext context) {
-        Problem lost = lostClients.problem(context.request());
-        Responses.fail(context, lost == null ? Problem.ofStatus(404) : lost);
+        ProblemException lost = lostClients.problem(context.request());
+        Responses.fail(context, lost == null ? ProblemException.ofStatus(404) : lost);
     }
 
-    private Problem tooLarge(RoutingContext context) {
+    private ProblemException tooLarge(RoutingContext context) {
         HttpLimits limits = shared.config().limits();
         String path = context.normalizedPath();
         boolean several = endpoints.stream()
-                .anyMatch(one -> one.content() == Content.VALUES
+                .anyMatch(one -> one.content() == RequestBodyType.VALUES
                         && one.method().equals(context.request().method())
                         && one.matches(path));
         return several
-                ? Problem.tooLarge("request body exceeds the limit of " + limits.releaseBytesMax()
+                ? ProblemException.tooLarge("request body exceeds the limit of " + limits.releaseBytesMax()
                         + " bytes; split it into several releases")
-                : Problem.tooLarge("value exceeds the limit of " + limits.valueBytesMax() + " bytes");
+                : ProblemException.tooLarge("value exceeds the limit of " + limits.valueBytesMax() + " bytes");
     }
 
     /** An address that no other method has either does not exist. */
@@ -240,10 +246,10 @@ final class ApiRouter {
                 .sorted()
                 .collect(Collectors.joining(", "));
         if (allowed.isEmpty()) {
-            Responses.fail(context, Problem.ofStatus(404));
+            Responses.fail(context, ProblemException.ofStatus(404));
         } else {
             context.response().putHeader("Allow", allowed);
-            Responses.fail(context, Problem.methodNotAllowed(allowed));
+            Responses.fail(context, ProblemException.methodNotAllowed(allowed));
         }
     }
 
@@ -262,7 +268,7 @@ final class ApiRouter {
         private static final Pattern OF_NACOS = Pattern.compile(".*/v[123]/(client/)?(cs|ns|auth)/.*");
         private static final String OF_SPRING = "vnd.spring-cloud.config-server";
 
-        private final QuietLog found = new QuietLog(ApiRouter.class);
+        private final RateLimitedLogger found = new RateLimitedLogger(ApiRouter.class);
         private final Set<OtherCenter> served;
 
         LostClients(Set<OtherCenter> served) {
@@ -271,7 +277,7 @@ final class ApiRouter {
 
         /** The answer to a request for something that is not there; null if no such client has sent it. */
         @Nullable
-        Problem problem(HttpServerRequest request) {
+        ProblemException problem(HttpServerRequest request) {
             String path = String.valueOf(request.path());
             String accept = String.valueOf(request.getHeader("Accept"));
             OtherCenter center = OF_APOLLO.matcher(path).matches()
@@ -299,7 +305,7 @@ final class ApiRouter {
                     center.word(),
                     "unsupported request from the " + center.word() + " client at "
                             + request.remoteAddress().hostAddress() + " for " + path + ": " + detail);
-            return Problem.notFound(detail);
+            return ProblemException.notFound(detail);
         }
     }
 
@@ -346,7 +352,7 @@ final class ApiRouter {
             if (proxies.encrypted(context.request())) {
                 context.response().putHeader("Strict-Transport-Security", "max-age=" + strictSeconds);
             }
-            Problem problem = problem(context.request());
+            ProblemException problem = problem(context.request());
             if (problem == null) {
                 context.next();
             } else {
@@ -354,14 +360,14 @@ final class ApiRouter {
             }
         }
 
-        private @Nullable Problem problem(HttpServerRequest request) {
+        private @Nullable ProblemException problem(HttpServerRequest request) {
             HostAndPort authority = request.authority();
             if (authority == null || authority.host() == null) {
-                return Problem.badRequest("the request must have a valid Host header");
+                return ProblemException.badRequest("the request must have a valid Host header");
             }
             String host = bare(authority.host());
             if (open.getAsBoolean() && !LOOPBACK.matcher(host).matches() && !address.equals(host)) {
-                return Problem.forbidden("host '" + authority.host()
+                return ProblemException.forbidden("host '" + authority.host()
                         + "' is not allowed: until the first user is created, the server accepts only localhost. Use localhost"
                         + " in the URL, or create a user");
             }
@@ -373,13 +379,13 @@ final class ApiRouter {
                 return null; // the browser compares what it sees: a proxy may have ended TLS, and changed the Host
             }
             if ("cross-site".equals(site) || "same-site".equals(site)) {
-                return Problem.forbidden("cross-origin write requests are not allowed");
+                return ProblemException.forbidden("cross-origin write requests are not allowed");
             }
             String origin = request.getHeader("Origin");
             String called = request.getHeader("Host"); // HTTP/2 has no Host header
             String own = (proxies.encrypted(request) ? "https://" : "http://") + (called == null ? authority : called);
             if (origin != null && !origin.equalsIgnoreCase(own)) {
-                return Problem.forbidden("cross-origin write from " + origin + " to " + own
+                return ProblemException.forbidden("cross-origin write from " + origin + " to " + own
                         + " is not allowed. If the server is behind a proxy, list the proxy in http.proxies and configure it"
                         + " to forward the Host header and, with TLS, X-Forwarded-Proto");
             }

@@ -1,27 +1,27 @@
 package io.latchkey.server.http;
 
-import io.latchkey.server.audit.AuditLog;
+import io.latchkey.server.audit.AuditEventRecorder;
 import io.latchkey.server.common.AcceptedConnections;
 import io.latchkey.server.common.MemoryBudget;
 import io.latchkey.server.common.MemoryLedger;
-import io.latchkey.server.common.QuietLog;
+import io.latchkey.server.common.RateLimitedLogger;
 import io.latchkey.server.common.SharedPort;
-import io.latchkey.server.config.ChangeIndex;
+import io.latchkey.server.config.KeyChangeIndex;
 import io.latchkey.server.config.KeyIndex;
-import io.latchkey.server.delivery.FeedHub;
+import io.latchkey.server.delivery.SubscriptionDispatcher;
+import io.latchkey.server.http.support.CompatAdapter;
 import io.latchkey.server.http.support.ConnectionGate;
 import io.latchkey.server.http.support.HttpConfig;
 import io.latchkey.server.http.support.HttpDependencies;
-import io.latchkey.server.http.support.HttpLoop;
-import io.latchkey.server.http.support.HttpReads;
-import io.latchkey.server.http.support.OtherClients;
-import io.latchkey.server.http.support.Problem;
+import io.latchkey.server.http.support.HttpLoopContext;
+import io.latchkey.server.http.support.HttpReadTracker;
+import io.latchkey.server.http.support.ProblemException;
 import io.latchkey.server.peer.PeerAddress;
-import io.latchkey.server.replica.LoopView;
+import io.latchkey.server.replica.LocalTreeView;
 import io.latchkey.server.security.authn.PasswordChecker;
-import io.latchkey.server.security.authz.AccessTree;
-import io.latchkey.server.security.tls.FirstByte;
-import io.latchkey.server.security.tls.TlsFault;
+import io.latchkey.server.security.authz.AccessStore;
+import io.latchkey.server.security.tls.TlsDetectionHandler;
+import io.latchkey.server.security.tls.TlsErrorFormatter;
 import io.netty.channel.Channel;
 import io.vertx.core.Context;
 import io.vertx.core.DeploymentOptions;
@@ -72,9 +72,9 @@ public final class HttpApi {
                         AdminUi.find(),
                         openApi(),
                         new KeyIndex(),
-                        new ChangeIndex(),
+                        new KeyChangeIndex(),
                         new AtomicLong(),
-                        OtherClients.of(config.clientsOf().served(), dependencies),
+                        CompatAdapter.of(config.clientsOf().served(), dependencies),
                         new SharedPort(vertx, config.port()),
                         new SharedPort(vertx, config.clientsOf().nacosPort())))
                 .compose(shared -> deploy(vertx, shared));
@@ -100,7 +100,7 @@ public final class HttpApi {
             ConnectionGate gate = new ConnectionGate("the HTTP port", false, config, server, hasDescriptors);
             server.usage().countConnections(gate::open);
             connections.guard(shared.port().actual(), gate.and(accepted -> {
-                accepted.pipeline().addFirst(new FirstByte(tls, strangers));
+                accepted.pipeline().addFirst(new TlsDetectionHandler(tls, strangers));
                 return true;
             }));
             if (shared.nacosPort().actual() != 0) {
@@ -136,8 +136,8 @@ public final class HttpApi {
     }
 
     /** Tells those who use {@code http://} where {@code https://} is right, or the other way round. Any thread. */
-    static final class OtherScheme implements FirstByte.Stranger {
-        private final QuietLog refusals = new QuietLog(OtherScheme.class);
+    static final class OtherScheme implements TlsDetectionHandler.Stranger {
+        private final RateLimitedLogger refusals = new RateLimitedLogger(OtherScheme.class);
         private final Context context;
         private final boolean tls;
 
@@ -175,13 +175,13 @@ public final class HttpApi {
         }
 
         private byte[] answer() {
-            Problem problem = Problem.otherScheme(
+            ProblemException problem = ProblemException.otherScheme(
                     tls
                             ? "this port requires TLS; use an https:// URL"
                             : "TLS is not enabled on this port; use an http:// URL");
             String body = problem.toJson().encode();
-            return ("HTTP/1.1 400 Bad Request\r\nContent-Type: " + Problem.CONTENT_TYPE + "\r\nContent-Length: "
-                            + body.length() + "\r\nConnection: close\r\n\r\n" + body)
+            return ("HTTP/1.1 400 Bad Request\r\nContent-Type: " + ProblemException.CONTENT_TYPE
+                            + "\r\nContent-Length: " + body.length() + "\r\nConnection: close\r\n\r\n" + body)
                     .getBytes(StandardCharsets.US_ASCII);
         }
     }
@@ -198,11 +198,11 @@ public final class HttpApi {
         /** With HTTP/2; a client that needs more opens another connection. */
         private static final int STREAMS_PER_CONNECTION = 100;
 
-        private final QuietLog refusals = new QuietLog(HttpVerticle.class);
+        private final RateLimitedLogger refusals = new RateLimitedLogger(HttpVerticle.class);
         private final HttpContext shared;
-        private @Nullable LoopView view;
-        private @Nullable FeedHub hub;
-        private @Nullable OtherClients otherClients;
+        private @Nullable LocalTreeView view;
+        private @Nullable SubscriptionDispatcher hub;
+        private @Nullable CompatAdapter otherClients;
         private @Nullable HttpServer server;
 
         HttpVerticle(HttpContext shared) {
@@ -211,10 +211,11 @@ public final class HttpApi {
 
         @Override
         public Future<?> start() {
-            LoopView attached = LoopView.attach(context, shared.dependencies().engine());
+            LocalTreeView attached =
+                    LocalTreeView.attach(context, shared.dependencies().engine());
             view = attached;
             return attached.started().compose(ignored -> {
-                HttpReads reads = new HttpReads(attached, shared.shown());
+                HttpReadTracker reads = new HttpReadTracker(attached, shared.shown());
                 return mayListen(attached, reads).compose(yes -> listen(attached, reads));
             });
         }
@@ -223,12 +224,12 @@ public final class HttpApi {
          * Without users, a server may only serve its own machine. A server that has just joined first has to learn from
          * the others whether there are users.
          */
-        private Future<Void> mayListen(LoopView attached, HttpReads reads) {
+        private Future<Void> mayListen(LocalTreeView attached, HttpReadTracker reads) {
             if (PeerAddress.loopback(shared.config().address())) {
                 return Future.succeededFuture();
             }
             return reads.until(() -> attached.state().serving())
-                    .compose(ignored -> new AccessTree().of(attached.tree()).isOpen()
+                    .compose(ignored -> new AccessStore().of(attached.tree()).isOpen()
                             ? Future.failedFuture(new IOException(
                                     "http.address " + shared.config().address()
                                             + " is reachable from other hosts, but no user exists. Start with http.address: 127.0.0.1, create the"
@@ -236,14 +237,14 @@ public final class HttpApi {
                             : Future.succeededFuture());
         }
 
-        private Future<?> listen(LoopView attached, HttpReads reads) {
+        private Future<?> listen(LocalTreeView attached, HttpReadTracker reads) {
             HttpConfig config = shared.config();
-            FeedHub events = new FeedHub(vertx, shared.history(), attached, reads);
+            SubscriptionDispatcher events = new SubscriptionDispatcher(vertx, shared.history(), attached, reads);
             attached.addObserver(events);
             hub = events;
-            HttpLoop loop =
-                    new HttpLoop(config, shared.dependencies(), attached, reads, shared.keys(), new AccessTree());
-            OtherClients others = shared.otherClients().on(vertx, loop, shared.nacosPort());
+            HttpLoopContext loop = new HttpLoopContext(
+                    config, shared.dependencies(), attached, reads, shared.keys(), new AccessStore());
+            CompatAdapter others = shared.otherClients().on(vertx, loop, shared.nacosPort());
             otherClients = others;
             HttpServerOptions options = new HttpServerOptions()
                     .setMaxInitialLineLength(FIRST_LINE_BYTES_MAX)
@@ -261,7 +262,7 @@ public final class HttpApi {
             server = made;
             vertx.setPeriodic(config.limits().heartbeatMs(), ignored -> events.beat());
             PasswordChecker signIns = shared.dependencies().passwords();
-            vertx.setPeriodic(AuditLog.FLUSH_MS, ignored -> {
+            vertx.setPeriodic(AuditEventRecorder.FLUSH_MS, ignored -> {
                 signIns.audit().flush(attached);
                 signIns.tokens().flush(attached);
             });
@@ -276,7 +277,7 @@ public final class HttpApi {
                 refusals.warn(
                         "tls",
                         "TLS handshake with an HTTP client failed: "
-                                + TlsFault.text(
+                                + TlsErrorFormatter.text(
                                         failure,
                                         "; the client must use an https:// URL",
                                         "; the client must trust http.tlsCertificate"));
@@ -307,7 +308,7 @@ public final class HttpApi {
      * @param shown newest zxid that any client was told of
      * @param otherClients those of other configuration centers
      * @param port where HTTP is served
-     * @param nacosPort see {@link io.latchkey.server.http.support.OtherCenters}
+     * @param nacosPort see {@link io.latchkey.server.http.support.CompatConfig}
      */
     record HttpContext(
             HttpConfig config,
@@ -315,10 +316,10 @@ public final class HttpApi {
             AdminUi ui,
             Buffer openApi,
             KeyIndex keys,
-            ChangeIndex history,
+            KeyChangeIndex history,
 
             AtomicLong shown,
-            OtherClients.ForLoops otherClients,
+            CompatAdapter.ForLoops otherClients,
             SharedPort port,
             SharedPort nacosPort) {}
 }

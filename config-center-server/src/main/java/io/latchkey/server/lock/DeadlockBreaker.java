@@ -2,10 +2,10 @@ package io.latchkey.server.lock;
 
 import io.latchkey.protocol.EntryName;
 import io.latchkey.protocol.ZPath;
-import io.latchkey.server.lock.Deadlocks.Deadlock;
-import io.latchkey.server.lock.Deadlocks.Deadlock.Wait;
-import io.latchkey.server.replica.Claim;
-import io.latchkey.server.replica.LoopView;
+import io.latchkey.server.lock.DeadlockRegistry.Deadlock;
+import io.latchkey.server.lock.DeadlockRegistry.Deadlock.Wait;
+import io.latchkey.server.replica.LocalTreeView;
+import io.latchkey.server.replica.ReservedPath;
 import io.latchkey.zab.core.Role;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.CreateMode;
@@ -33,18 +33,18 @@ import org.slf4j.LoggerFactory;
  */
 final class DeadlockBreaker {
     /** The node whose children are the reasons, each named by the token of the deleted entry. */
-    static final String PATH = Claim.DEADLOCKS;
+    static final String PATH = ReservedPath.DEADLOCKS;
 
     private static final Logger log = LoggerFactory.getLogger(DeadlockBreaker.class);
     private static final List<Acl> READ_ONLY = List.of(new Acl(Acl.READ, Id.ANYONE));
     private static final Pattern VICTIM =
             Pattern.compile("_c_[0-9a-f-]{36}-(delay\\d{1,5}-)?" + EntryName.VICTIM + ".*");
 
-    private final LoopView view;
+    private final LocalTreeView view;
     /** Tokens of entries whose deletion is under way. */
     private final Set<Long> going = new HashSet<>();
 
-    DeadlockBreaker(LoopView view) {
+    DeadlockBreaker(LocalTreeView view) {
         this.view = view;
     }
 

@@ -2,10 +2,10 @@ package io.latchkey.server.lock;
 
 import io.latchkey.protocol.EntryName;
 import io.latchkey.protocol.EntryName.EntryKind;
-import io.latchkey.protocol.HeldMark;
+import io.latchkey.protocol.HeldLocksMarker;
 import io.latchkey.protocol.ZPath;
-import io.latchkey.server.lock.Deadlocks.Deadlock;
-import io.latchkey.server.lock.Deadlocks.Deadlock.Wait;
+import io.latchkey.server.lock.DeadlockRegistry.Deadlock;
+import io.latchkey.server.lock.DeadlockRegistry.Deadlock.Wait;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.EntryQueue;
 import io.latchkey.zab.tree.ZNode;
@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * number of contended locks and their holders, not on the length of the queues.
  *
  * <p>Two graphs are searched. In the first, the nodes are blocked threads, identified by waits that carry a
- * {@link HeldMark}; a cycle there is a <em>certain</em> deadlock. In the second, the nodes are sessions; a cycle there
+ * {@link HeldLocksMarker}; a cycle there is a <em>certain</em> deadlock. In the second, the nodes are sessions; a cycle there
  * is a <em>possible</em> deadlock, because another thread of a session may still release the lock.
  *
  * <p>The second graph omits a session's waits for itself, election candidates, and waits of a stock client that has
@@ -135,7 +135,7 @@ final class DeadlockFinder {
 
     private void readMarks(long session) {
         waits.of(session).forEach((entry, token) -> {
-            List<Long> held = HeldMark.parse(ZPath.name(entry));
+            List<Long> held = HeldLocksMarker.parse(ZPath.name(entry));
             if (!held.isEmpty()) {
                 markedWaits.computeIfAbsent(token, ignored -> new ArrayList<>()).add(entry);
                 blockedBy.put(new Owned(session, token), token);
@@ -244,7 +244,7 @@ final class DeadlockFinder {
     /** Whether the owner of an entry continues to work while the entry waits. */
     private boolean isNonBlocking(long session, String path, long token) {
         String entry = ZPath.name(path);
-        return path.startsWith(LockInspection.ELECTIONS)
+        return path.startsWith(LockInspector.ELECTIONS)
                 || entry.contains(CANDIDATE)
                 || (token < firstBlocking.getOrDefault(session, 0L)
                         && STOCK.matcher(entry).matches());
@@ -254,7 +254,7 @@ final class DeadlockFinder {
         String name = ZPath.name(edge.entry());
         return new Wait(
                 node.owner(),
-                LockInspection.entry(name, node).owner(),
+                LockInspector.entry(name, node).owner(),
                 ZPath.parent(edge.entry()),
                 name,
                 node.czxid(),

@@ -3,9 +3,9 @@ package io.latchkey.server.lock;
 import io.latchkey.protocol.EntryName;
 import io.latchkey.protocol.ErrorCode;
 import io.latchkey.protocol.ZPath;
-import io.latchkey.server.common.LogTrace;
-import io.latchkey.server.replica.Claim;
-import io.latchkey.server.replica.LoopView;
+import io.latchkey.server.common.TraceLogContext;
+import io.latchkey.server.replica.LocalTreeView;
+import io.latchkey.server.replica.ReservedPath;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.Caller;
 import io.latchkey.zab.tree.CreateMode;
@@ -30,9 +30,9 @@ import org.slf4j.LoggerFactory;
  * and its record, so there is never one without the other. The newest {@link #KEPT_MAX} records are kept, in the tree,
  * where every server has them. One event loop's own.
  */
-public record ForcedReleases(LoopView view) {
+public record ForcedReleases(LocalTreeView view) {
     /** The node whose children are the records. */
-    public static final String PATH = Claim.FORCED_RELEASES;
+    public static final String PATH = ReservedPath.FORCED_RELEASES;
 
     /** How the paths of the records begin. */
     static final String BELOW = PATH + "/";
@@ -68,11 +68,11 @@ public record ForcedReleases(LoopView view) {
      * Takes the entry away.
      *
      * @param caller in whose name this is done; must be trusted
-     * @return completed on the loop; fails with {@link NoSuchEntry}, {@link io.latchkey.server.replica.NotServing}, {@link
-     *     io.latchkey.server.replica.ReadOnly} or {@link io.latchkey.server.replica.Overloaded}
+     * @return completed on the loop; fails with {@link NoSuchEntry}, {@link io.latchkey.server.replica.NotServingException}, {@link
+     *     io.latchkey.server.replica.ReadOnlyException} or {@link io.latchkey.server.replica.OverloadedException}
      */
     public Future<ForcedRelease.Done> perform(Order order, Caller caller) {
-        LogTrace trace = LogTrace.current();
+        TraceLogContext trace = TraceLogContext.current();
         view.catchUp();
         return attempt(order, caller, view.tree(), 1).onSuccess(done -> trace.during(() -> log(done.what())));
     }
@@ -91,7 +91,7 @@ public record ForcedReleases(LoopView view) {
         ForcedRelease record = new ForcedRelease(
                 order,
                 node.owner(),
-                LockInspection.entry(order.entry(), node).owner(),
+                LockInspector.entry(order.entry(), node).owner(),
                 tree.queue(order.path()).isGranted(order.entry()));
         Request.Create kept = new Request.Create(BELOW, record.encode(), READ_ONLY, CreateMode.PERSISTENT_SEQUENTIAL);
         return view.submit(new Submission(0, 0, caller, null, deletion(tree, entry, node, kept)))

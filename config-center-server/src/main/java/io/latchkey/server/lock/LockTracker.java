@@ -2,9 +2,9 @@ package io.latchkey.server.lock;
 
 import io.latchkey.protocol.EntryName;
 import io.latchkey.protocol.ZPath;
-import io.latchkey.server.lock.LockFigures.End;
-import io.latchkey.server.lock.LockFigures.Histogram;
-import io.latchkey.server.lock.LockFigures.Top;
+import io.latchkey.server.lock.LockStats.End;
+import io.latchkey.server.lock.LockStats.Histogram;
+import io.latchkey.server.lock.LockStats.Top;
 import io.latchkey.zab.runtime.ZabServer.Committed;
 import io.latchkey.zab.tree.Change;
 import io.latchkey.zab.tree.DataTree;
@@ -272,14 +272,14 @@ final class LockTracker {
         return changes;
     }
 
-    LockFigures figures() {
+    LockStats figures() {
         List<Top> top = waitingByQueue.entrySet().stream()
                 .sorted(Map.Entry.<String, Integer>comparingByValue(Comparator.reverseOrder())
                         .thenComparing(Map.Entry.comparingByKey()))
                 .limit(TOP)
                 .map(e -> new Top(e.getKey(), e.getValue()))
                 .toList();
-        return new LockFigures(
+        return new LockStats(
                 inUse,
                 held,
                 waiting,

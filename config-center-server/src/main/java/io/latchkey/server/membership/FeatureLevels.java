@@ -11,13 +11,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FeatureLevels {
     private final int self;
-    private final MemberValues reported = new MemberValues();
+    private final MemberReportedValues reported = new MemberReportedValues();
 
     public FeatureLevels(int self) {
         this.self = self;
     }
 
-    public MemberValues reported() {
+    public MemberReportedValues reported() {
         return reported;
     }
 

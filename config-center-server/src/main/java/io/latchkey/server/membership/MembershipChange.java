@@ -21,7 +21,7 @@ public final class MembershipChange {
      * @param joining a server whose id is there already gets this address, role and weight
      * @param leaving ids that are not members are ignored
      */
-    public static QuorumConfig incremental(QuorumConfig now, Map<Integer, ServerEntry> joining, Set<Integer> leaving) {
+    public static QuorumConfig incremental(QuorumConfig now, Map<Integer, MemberSpec> joining, Set<Integer> leaving) {
         Map<Integer, Member> members = new TreeMap<>();
         now.members().forEach(member -> members.put(member.id(), member));
         leaving.forEach(members::remove);
@@ -30,7 +30,7 @@ public final class MembershipChange {
     }
 
     /** These servers are the members, and no others. */
-    public static QuorumConfig full(Map<Integer, ServerEntry> servers) {
+    public static QuorumConfig full(Map<Integer, MemberSpec> servers) {
         Map<Integer, Member> members = new TreeMap<>();
         servers.forEach((id, entry) -> members.put(id, entry.member(id)));
         return checked(members);
@@ -42,7 +42,7 @@ public final class MembershipChange {
         }
         List<String> places = new ArrayList<>();
         for (Member member : members.values()) {
-            ServerEntry entry = ServerEntry.of(member);
+            MemberSpec entry = MemberSpec.of(member);
             if (entry.peers().wildcard()) {
                 throw new IllegalArgumentException("server " + member.id() + " has the wildcard address "
                         + entry.peers() + "; specify a reachable address for every server");

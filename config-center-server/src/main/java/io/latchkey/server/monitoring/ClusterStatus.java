@@ -2,7 +2,7 @@ package io.latchkey.server.monitoring;
 
 import io.latchkey.server.common.MemoryBudget;
 import io.latchkey.server.common.WallClock;
-import io.latchkey.server.membership.DataRoom;
+import io.latchkey.server.membership.ClusterCapacity;
 import io.latchkey.server.membership.FeatureLevels;
 import io.latchkey.server.monitoring.ServerStatus.Lag;
 import io.latchkey.server.peer.PeerStatus;
@@ -24,7 +24,7 @@ public final class ClusterStatus implements PeerStatus {
     private final Supplier<EngineStatus> status;
     private final LongSupplier wallMs;
     private final Clocks clocks = new Clocks();
-    private final DataRoom room;
+    private final ClusterCapacity room;
     private final FeatureLevels features;
     private final Map<Integer, ServerStatus> heard = new ConcurrentHashMap<>();
 
@@ -32,7 +32,7 @@ public final class ClusterStatus implements PeerStatus {
     public ClusterStatus(Supplier<EngineStatus> status) {
         this(
                 status,
-                new DataRoom(MemoryBudget.ofProcess()),
+                new ClusterCapacity(MemoryBudget.ofProcess()),
                 new FeatureLevels(status.get().state().serverId()));
     }
 
@@ -40,12 +40,12 @@ public final class ClusterStatus implements PeerStatus {
      * @param status of this server
      * @param room is told what the others have
      */
-    public ClusterStatus(Supplier<EngineStatus> status, DataRoom room, FeatureLevels features) {
+    public ClusterStatus(Supplier<EngineStatus> status, ClusterCapacity room, FeatureLevels features) {
         this(status, room, features, WallClock::nowMs);
     }
 
     /** @param wallMs time of day, in ms since 1970 */
-    ClusterStatus(Supplier<EngineStatus> status, DataRoom room, FeatureLevels features, LongSupplier wallMs) {
+    ClusterStatus(Supplier<EngineStatus> status, ClusterCapacity room, FeatureLevels features, LongSupplier wallMs) {
         this.features = features;
         this.status = status;
         this.room = room;
@@ -116,7 +116,7 @@ public final class ClusterStatus implements PeerStatus {
         return features;
     }
 
-    public DataRoom room() {
+    public ClusterCapacity room() {
         return room;
     }
 

@@ -1,7 +1,7 @@
 package io.latchkey.server.monitoring;
 
-import io.latchkey.server.membership.DataRoom;
-import io.latchkey.server.membership.EnsembleMembers;
+import io.latchkey.server.membership.ClusterCapacity;
+import io.latchkey.server.membership.ClusterMembers;
 import io.latchkey.zab.tree.DataTree;
 
 /**
@@ -12,8 +12,9 @@ import io.latchkey.zab.tree.DataTree;
  * @param sessions where clients are connected that are not connected here
  * @param editors who has a key open, at any server
  */
-public record ClusterView(EnsembleMembers membership, ClusterStatus status, Presences sessions, Editors editors) {
-    /** What the members of this tree have room for, see {@link DataRoom}. */
+public record ClusterView(
+        ClusterMembers membership, ClusterStatus status, RemotePresenceTable sessions, EditPresenceTracker editors) {
+    /** What the members of this tree have room for, see {@link ClusterCapacity}. */
     public long dataBytesMax(DataTree tree) {
         return status.room().bytesMax(membership.of(tree));
     }

@@ -34,7 +34,7 @@ public interface ServerReport {
     Figures figures();
 
     /** The present connections. */
-    List<ClientFigures> clients();
+    List<ClientStats> clients();
 
     /** Settings by name, in the order in which they are shown. */
     Map<String, String> settings();

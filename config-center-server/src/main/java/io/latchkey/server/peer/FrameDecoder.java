@@ -19,7 +19,7 @@ final class FrameDecoder {
     private int statusBytesMax = -1;
     private int length;
     private int headerBytes;
-    private FrameSeal seal = FrameSeal.none();
+    private FrameMac seal = FrameMac.none();
     private byte[] checkValue = {};
     private byte @Nullable [] frame;
     private int frameBytes; // of it and its check value
@@ -29,7 +29,7 @@ final class FrameDecoder {
     }
 
     /** Sets the limits, and what seals frames, from the next frame on. Until then no status is accepted. */
-    void limit(int bytesMax, int statusBytesMax, FrameSeal seal) {
+    void limit(int bytesMax, int statusBytesMax, FrameMac seal) {
         this.bytesMax = bytesMax;
         this.statusBytesMax = statusBytesMax;
         this.seal = seal;

@@ -1,6 +1,6 @@
 package io.latchkey.server.peer;
 
-import io.latchkey.certificates.HandshakeTrouble;
+import io.latchkey.certificates.TlsHandshakeDiagnostics;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
@@ -48,7 +48,7 @@ final class FrameSocket extends ChannelInboundHandlerAdapter implements FrameDec
                 return CLOSED;
             }
         }
-        return HandshakeTrouble.why(e);
+        return TlsHandshakeDiagnostics.why(e);
     }
 
     private static boolean isReset(Throwable e) {
@@ -56,7 +56,7 @@ final class FrameSocket extends ChannelInboundHandlerAdapter implements FrameDec
     }
 
     /** Sets another listener, from the next frame on. That frame may be in the bytes that have come already. */
-    void listen(Listener next, int frameBytesMax, int statusBytesMax, FrameSeal seal) {
+    void listen(Listener next, int frameBytesMax, int statusBytesMax, FrameMac seal) {
         listener = next;
         decoder.limit(frameBytesMax, statusBytesMax, seal);
     }

@@ -1,9 +1,9 @@
 package io.latchkey.server.peer;
 
-import io.latchkey.certificates.StoreFile;
-import io.latchkey.server.security.tls.PortTls;
-import io.latchkey.server.security.tls.PortTls.RevocationCheck;
-import io.latchkey.server.security.tls.UserName;
+import io.latchkey.certificates.KeyStoreSource;
+import io.latchkey.server.security.tls.CertificateNameMapping;
+import io.latchkey.server.security.tls.ServerTls;
+import io.latchkey.server.security.tls.ServerTls.RevocationCheck;
 import io.vertx.core.http.ClientAuth;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
@@ -58,12 +58,12 @@ public record PeerCredentials(
      * @param revoked lists of certificates that they have revoked, in PEM or DER; null if there are none
      */
     public record Tls(
-            StoreFile certificate,
-            StoreFile authority,
+            KeyStoreSource certificate,
+            KeyStoreSource authority,
             @Nullable Path revoked) {
         /** From files in PEM. */
         public Tls(Path certificate, Path key, Path authority, @Nullable Path revoked) {
-            this(new StoreFile(certificate, key, null), new StoreFile(authority), revoked);
+            this(new KeyStoreSource(certificate, key, null), new KeyStoreSource(authority), revoked);
         }
 
         /** Without revoked certificates. */
@@ -72,9 +72,10 @@ public record PeerCredentials(
         }
 
         /** The TLS configuration of the peer port. */
-        public PortTls.Config port() {
+        public ServerTls.Config port() {
             RevocationCheck check = revoked == null ? null : new RevocationCheck(revoked, false);
-            return new PortTls.Config(certificate, authority, check, ClientAuth.REQUIRED, UserName.NONE);
+            return new ServerTls.Config(
+                    certificate, authority, check, ClientAuth.REQUIRED, CertificateNameMapping.NONE);
         }
     }
 }

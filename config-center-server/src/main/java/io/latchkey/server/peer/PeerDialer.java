@@ -1,8 +1,8 @@
 package io.latchkey.server.peer;
 
-import io.latchkey.server.common.QuietLog;
+import io.latchkey.server.common.RateLimitedLogger;
 import io.latchkey.server.peer.HandshakeMessage.Refusal;
-import io.latchkey.server.security.tls.PortTls;
+import io.latchkey.server.security.tls.ServerTls;
 import io.netty.channel.ConnectTimeoutException;
 import io.vertx.core.Vertx;
 import io.vertx.core.net.NetClient;
@@ -56,11 +56,11 @@ final class PeerDialer {
             Vertx vertx,
             NetClient client,
             PeerHandshake handshake,
-            Links links,
-            QuietLog log,
-            Namesakes namesakes,
+            PeerLinkRegistry links,
+            RateLimitedLogger log,
+            DuplicateServerIdDetector namesakes,
             RandomGenerator random,
-            @Nullable PortTls tls) {
+            @Nullable ServerTls tls) {
         String explain(String why) {
             return tls == null ? why : tls.explain(why);
         }

@@ -126,5 +126,5 @@ record PeerHandshake(PeerConfig config, SecureRandom random) {
      *
      * @param version of the peer protocol
      */
-    record Terms(int version, FrameSeal in, FrameSeal out) {}
+    record Terms(int version, FrameMac in, FrameMac out) {}
 }

@@ -39,11 +39,11 @@ final class PeerSecret {
         return proof("latchkey peer dialer");
     }
 
-    FrameSeal fromAcceptor() {
+    FrameMac fromAcceptor() {
         return seal("latchkey peer frames from acceptor");
     }
 
-    FrameSeal fromDialer() {
+    FrameMac fromDialer() {
         return seal("latchkey peer frames from dialer");
     }
 
@@ -56,8 +56,8 @@ final class PeerSecret {
         return secret == null ? NO_PROOF : derive(secret, label);
     }
 
-    private FrameSeal seal(String label) {
-        return secret == null ? FrameSeal.none() : FrameSeal.with(derive(secret, label));
+    private FrameMac seal(String label) {
+        return secret == null ? FrameMac.none() : FrameMac.with(derive(secret, label));
     }
 
     private byte[] derive(byte[] key, String label) {

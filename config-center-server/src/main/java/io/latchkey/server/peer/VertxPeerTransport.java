@@ -1,9 +1,9 @@
 package io.latchkey.server.peer;
 
-import io.latchkey.server.common.LoopTurns;
-import io.latchkey.server.common.QuietLog;
+import io.latchkey.server.common.EventLoopTurnRunner;
+import io.latchkey.server.common.RateLimitedLogger;
 import io.latchkey.server.peer.HandshakeMessage.Refusal;
-import io.latchkey.server.security.tls.PortTls;
+import io.latchkey.server.security.tls.ServerTls;
 import io.latchkey.zab.runtime.PeerTransport;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -48,27 +48,27 @@ public final class VertxPeerTransport implements PeerTransport {
     private final Vertx vertx;
     private final PeerConfig config;
     private final Context loop;
-    private final @Nullable PortTls tls;
+    private final @Nullable ServerTls tls;
     private final NetServer server;
     private final NetClient client;
-    private final QuietLog quietLog = new QuietLog(log, System::nanoTime);
+    private final RateLimitedLogger quietLog = new RateLimitedLogger(log, System::nanoTime);
     private final PeerHandshake handshake;
     private final PeerDialers dialers;
-    private final Links links;
-    private final Namesakes namesakes;
+    private final PeerLinkRegistry links;
+    private final DuplicateServerIdDetector namesakes;
     private @Nullable PeerAcceptor acceptor;
     private long statusTimer = -1;
     private long newsTimer = -1;
 
-    private VertxPeerTransport(Vertx vertx, PeerConfig config, Context loop, @Nullable PortTls tls) {
+    private VertxPeerTransport(Vertx vertx, PeerConfig config, Context loop, @Nullable ServerTls tls) {
         this.vertx = vertx;
         this.config = config;
         this.loop = loop;
         this.tls = tls;
         handshake = new PeerHandshake(config, new SecureRandom());
         dialers = new PeerDialers(config);
-        namesakes = new Namesakes(config.self(), quietLog, System::nanoTime);
-        links = new Links(config, loop, quietLog, dialers, namesakes);
+        namesakes = new DuplicateServerIdDetector(config.self(), quietLog, System::nanoTime);
+        links = new PeerLinkRegistry(config, loop, quietLog, dialers, namesakes);
         server = vertx.createNetServer(accepting());
         client = vertx.createNetClient(dialing());
     }
@@ -89,9 +89,9 @@ public final class VertxPeerTransport implements PeerTransport {
         return opened.future();
     }
 
-    private static @Nullable PortTls readCertificates(PeerConfig config) throws IOException {
+    private static @Nullable ServerTls readCertificates(PeerConfig config) throws IOException {
         PeerCredentials.Tls files = config.trust().tls();
-        return files == null ? null : PortTls.load(files.port());
+        return files == null ? null : ServerTls.load(files.port());
     }
 
     private String explain(Throwable failure) {
@@ -106,7 +106,7 @@ public final class VertxPeerTransport implements PeerTransport {
     }
 
     /** The certificates of this port and of its peers' authorities; null for links in clear. Any thread. */
-    public @Nullable PortTls tls() {
+    public @Nullable ServerTls tls() {
         return tls;
     }
 
@@ -158,7 +158,7 @@ public final class VertxPeerTransport implements PeerTransport {
     }
 
     /** Starts to exchange news with the peers, several times a second. Any thread. */
-    public void share(PeerNews news) {
+    public void share(PeerGossip news) {
         loop.runOnContext(ignored -> {
             vertx.cancelTimer(newsTimer);
             links.share(news);
@@ -219,7 +219,7 @@ public final class VertxPeerTransport implements PeerTransport {
     /** When frames come over a link, the loop of the links may do the engine's turn itself. */
     @Override
     public boolean defer(Runnable turn) {
-        return LoopTurns.defer(loop, turn);
+        return EventLoopTurnRunner.defer(loop, turn);
     }
 
     @Override

@@ -1,7 +1,7 @@
 package io.latchkey.server.replica;
 
 import io.latchkey.protocol.ErrorCode;
-import io.latchkey.server.common.QuietLog;
+import io.latchkey.server.common.RateLimitedLogger;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.QuotaUse;
 import io.latchkey.zab.tree.Quotas;
@@ -21,7 +21,7 @@ public final class QuotaRule implements WriteRule {
     private static final long NO_LIMIT = -1;
 
     private final boolean enforced;
-    private final QuietLog log = new QuietLog(QuotaRule.class);
+    private final RateLimitedLogger log = new RateLimitedLogger(QuotaRule.class);
 
     /** @param enforced if false, hard quotas are treated as soft ones */
     public QuotaRule(boolean enforced) {

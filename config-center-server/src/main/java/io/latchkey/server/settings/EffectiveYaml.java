@@ -36,11 +36,11 @@ public final class EffectiveYaml {
             return "# " + key + " is not set: " + setting.help();
         } else if (setting.secret()) {
             return "# " + key + " is set (hidden)" + origin(given);
-        } else if (setting.kind().form() != Kind.Form.MAP) {
+        } else if (setting.kind().form() != SettingType.Form.MAP) {
             return key + ": " + value(setting, given) + origin(given);
         }
         StringBuilder lines = new StringBuilder(key + ":" + origin(given));
-        for (String part : Kind.parts(given.text())) {
+        for (String part : SettingType.parts(given.text())) {
             String[] entry = part.split("=", 2);
             lines.append("\n    " + entry[0].strip() + ": " + quoted(entry[1].strip()));
         }
@@ -49,7 +49,7 @@ public final class EffectiveYaml {
 
     private static String value(Setting<?> setting, SourcedValue given) {
         if (setting.kind().isNone(given.text())) {
-            return Kind.NONE;
+            return SettingType.NONE;
         }
         String text = String.valueOf(setting.kind().parse(given.text()));
         return switch (setting.kind().form()) {
@@ -62,7 +62,7 @@ public final class EffectiveYaml {
     private static String list(String text) {
         return text.isBlank()
                 ? ""
-                : Kind.parts(text).stream().map(EffectiveYaml::quoted).collect(Collectors.joining(", "));
+                : SettingType.parts(text).stream().map(EffectiveYaml::quoted).collect(Collectors.joining(", "));
     }
 
     private static String quoted(String text) {

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param secret not to be shown to anyone
  */
 public record Setting<T>(
-        String name, Kind<T> kind, @Nullable String fallback, String help, boolean secret) {
+        String name, SettingType<T> kind, @Nullable String fallback, String help, boolean secret) {
     public String flag() {
         return "--" + words("-");
     }

@@ -1,11 +1,11 @@
 package io.latchkey.server.settings;
 
-import io.latchkey.server.audit.AuditKind;
-import io.latchkey.server.http.support.OtherCenters.OtherCenter;
-import io.latchkey.server.membership.ServerEntry;
+import io.latchkey.server.audit.AuditRetentionClass;
+import io.latchkey.server.http.support.CompatConfig.OtherCenter;
+import io.latchkey.server.membership.MemberSpec;
 import io.latchkey.server.peer.PeerAddress;
 import io.latchkey.server.peer.PeerCredentials;
-import io.latchkey.server.security.account.TokenLives;
+import io.latchkey.server.security.account.TokenLifetimePolicy;
 import io.latchkey.zab.runtime.PeerTransport;
 import java.net.URI;
 import java.nio.file.Path;
@@ -30,15 +30,15 @@ public final class Settings {
     private static final List<Setting<?>> DECLARED = new ArrayList<>();
 
     public static final Setting<Integer> ID =
-            setting("id", Kind.small(1, 254), "1", "ID of this server in peers.servers");
+            setting("id", SettingType.small(1, 254), "1", "ID of this server in peers.servers");
 
-    public static final Setting<Path> DATA_DIR =
-            setting("data.dir", Kind.path(), "data", "directory for the journal and snapshots; created if missing");
+    public static final Setting<Path> DATA_DIR = setting(
+            "data.dir", SettingType.path(), "data", "directory for the journal and snapshots; created if missing");
     public static final Setting<Path> LOG_DIR =
             path("data.logDir", "separate directory for the journal, for example on a dedicated disk");
     public static final Setting<Long> FREE_BYTES_MIN = setting(
             "data.freeBytesMin",
-            Kind.whole(0, 1L << 50),
+            SettingType.whole(0, 1L << 50),
             "minimum free disk space in bytes, below which the server is read-only; 0 disables the check."
                     + " Defaults to a tenth of the disk, at most 256 MiB");
     public static final Setting<Boolean> IGNORE_ZOOKEEPER = flag(
@@ -47,37 +47,43 @@ public final class Settings {
             "start with empty data even if the directory contains Apache ZooKeeper data");
 
     public static final Setting<String> CLIENT_ADDRESS = setting(
-            "client.address", Kind.host(), "127.0.0.1", "bind address of the client port; 0.0.0.0 for all interfaces");
+            "client.address",
+            SettingType.host(),
+            "127.0.0.1",
+            "bind address of the client port; 0.0.0.0 for all interfaces");
     public static final Setting<Integer> CLIENT_PORT = setting(
             "client.port",
-            Kind.port().orNone(),
+            SettingType.port().orNone(),
             "2181",
             "plaintext client port; 0 picks a free port, none disables it");
     public static final Setting<Integer> CLIENT_MAX_PER_ADDRESS = setting(
             "client.maxPerAddress",
-            Kind.small(0, 1_000_000),
+            SettingType.small(0, 1_000_000),
             "60",
             "maximum connections per IP address; 0 for unlimited");
     public static final Setting<Integer> CLIENT_FRAME_BYTES_MAX = setting(
-            "client.frameBytesMax", Kind.small(4_096, MIB), "1048575", "maximum size of a client request, in bytes");
+            "client.frameBytesMax",
+            SettingType.small(4_096, MIB),
+            "1048575",
+            "maximum size of a client request, in bytes");
     public static final Setting<Integer> CLIENT_TICK_TIME_MS = setting(
             "client.tickTimeMs",
-            Kind.small(10, DAY_MS),
+            SettingType.small(10, DAY_MS),
             "2000",
             "base unit for the default session timeout range, in milliseconds");
     public static final Setting<Integer> CLIENT_MIN_SESSION_TIMEOUT_MS = setting(
             "client.minSessionTimeoutMs",
-            Kind.small(1, DAY_MS),
+            SettingType.small(1, DAY_MS),
             "minimum session timeout, in milliseconds; defaults to 2 x tickTimeMs");
     public static final Setting<Integer> CLIENT_MAX_SESSION_TIMEOUT_MS = setting(
             "client.maxSessionTimeoutMs",
-            Kind.small(1, DAY_MS),
+            SettingType.small(1, DAY_MS),
             "maximum session timeout, in milliseconds; defaults to 20 x tickTimeMs");
-    public static final Setting<Set<String>> CLIENT_FOUR_LETTER_WORDS =
-            setting("client.fourLetterWords", Kind.words(), "srvr", "enabled four-letter commands; * enables all");
+    public static final Setting<Set<String>> CLIENT_FOUR_LETTER_WORDS = setting(
+            "client.fourLetterWords", SettingType.words(), "srvr", "enabled four-letter commands; * enables all");
     public static final Setting<String> CLIENT_SUPER_DIGEST = secret(
             "client.superDigest",
-            Kind.digest(),
+            SettingType.digest(),
             "user:base64(sha1(user:password)) of the super user, who bypasses ACLs");
     public static final Setting<Boolean> CLIENT_TIMES_TO_LIVE =
             flag("client.timesToLive", true, "allow clients to create TTL znodes");
@@ -93,7 +99,7 @@ public final class Settings {
             flag("client.skipAcl", false, "skip all ACL checks, so that every client can read and write everything");
     public static final Setting<Integer> CLIENT_NEW_PER_SECOND_MAX = setting(
             "client.newPerSecondMax",
-            Kind.small(0, 1_000_000),
+            SettingType.small(0, 1_000_000),
             "0",
             "maximum average rate of new connections per second; 0 for unlimited");
     public static final Setting<Boolean> CLIENT_SIGN_IN_REQUIRED = flag(
@@ -104,11 +110,14 @@ public final class Settings {
             "client.jaasFile",
             "ZooKeeper JAAS file whose users (user_bob=...) authenticate with SASL for ACLs; read at startup");
     public static final Setting<String> CLIENT_JAAS_SECTION = setting(
-            "client.jaasSection", Kind.text(1, 1_024), "Server", "section of client.jaasFile that defines the users");
-    public static final Setting<Integer> CLIENT_TLS_PORT =
-            setting("client.tlsPort", Kind.port(), "TLS client port, in addition to client.port; disabled if unset");
-    public static final Setting<String> CLIENT_TLS_ADDRESS =
-            setting("client.tlsAddress", Kind.host(), "bind address of client.tlsPort; defaults to client.address");
+            "client.jaasSection",
+            SettingType.text(1, 1_024),
+            "Server",
+            "section of client.jaasFile that defines the users");
+    public static final Setting<Integer> CLIENT_TLS_PORT = setting(
+            "client.tlsPort", SettingType.port(), "TLS client port, in addition to client.port; disabled if unset");
+    public static final Setting<String> CLIENT_TLS_ADDRESS = setting(
+            "client.tlsAddress", SettingType.host(), "bind address of client.tlsPort; defaults to client.address");
     public static final Certificate CLIENT_TLS_CERTIFICATE = certificate(
             "client.tls",
             "server certificate for client.tlsPort (PEM, PKCS#12 or JKS); defaults to http.tlsCertificate");
@@ -121,12 +130,12 @@ public final class Settings {
             "reject certificates of any CA that has no current CRL in client.tlsRevoked");
     public static final Setting<String> CLIENT_TLS_CLIENT_AUTH = setting(
             "client.tlsClientAuth",
-            Kind.oneOf("none", "want", "need"),
+            SettingType.oneOf("none", "want", "need"),
             "none",
             "client certificate mode: want requests a certificate, need requires one");
     public static final Setting<String> CLIENT_TLS_USER = setting(
             "client.tlsUser",
-            Kind.oneOf("commonName", "dnsName", "email", "none"),
+            SettingType.oneOf("commonName", "dnsName", "email", "none"),
             "commonName",
             "certificate field that holds the user name, on the client port and the HTTP port");
 
@@ -134,22 +143,22 @@ public final class Settings {
             flag("http.enabled", true, "serve the HTTP API and the admin UI");
     public static final Setting<String> HTTP_ADDRESS = setting(
             "http.address",
-            Kind.host(),
+            SettingType.host(),
             "127.0.0.1",
             "bind address of the HTTP API and admin UI; a non-loopback address requires TLS and users");
     public static final Setting<Integer> HTTP_PORT =
-            setting("http.port", Kind.port(), "8080", "port of the HTTP API and admin UI; 0 picks a free port");
+            setting("http.port", SettingType.port(), "8080", "port of the HTTP API and admin UI; 0 picks a free port");
     public static final Setting<Integer> HTTP_HEALTH_PORT = setting(
             "http.healthPort",
-            Kind.port(),
+            SettingType.port(),
             "unauthenticated plaintext port that serves only /livez and /readyz; disabled if unset");
     public static final Setting<Integer> HTTP_CONNECTIONS_MAX = setting(
             "http.connectionsMax",
-            Kind.small(1, 10_000_000),
+            SettingType.small(1, 10_000_000),
             "maximum number of HTTP connections, and of requests in progress; by default derived from the heap size");
     public static final Setting<Integer> HTTP_WAITING_MAX = setting(
             "http.waitingMax",
-            Kind.small(1, 10_000_000),
+            SettingType.small(1, 10_000_000),
             "maximum number of event streams and long polls, and of lock requests; by default 15/16 of"
                     + " http.connectionsMax");
     public static final Setting<Path> HTTP_ADMIN_KEY_FILE = path(
@@ -169,14 +178,14 @@ public final class Settings {
             "allow plaintext HTTP on non-loopback addresses, which exposes passwords and values");
     public static final Setting<Path> HTTP_AUDIT_FILE =
             path("http.auditFile", "file to which audit records are appended as JSON lines");
-    public static final Setting<Map<AuditKind, Integer>> HTTP_AUDIT_KEEP = setting(
+    public static final Setting<Map<AuditRetentionClass, Integer>> HTTP_AUDIT_KEEP = setting(
             "http.auditKeep",
-            Kind.auditLimits(),
-            Kind.AUDIT_LIMITS,
+            SettingType.auditLimits(),
+            SettingType.AUDIT_LIMITS,
             "number of audit records to retain per kind, in addition to the newest 10000; must be the same on"
                     + " all servers");
-    public static final Setting<PeerAddress> HTTP_AUDIT_SYSLOG =
-            setting("http.auditSyslog", Kind.hostAndPort(), "syslog collector that receives the audit log over TLS");
+    public static final Setting<PeerAddress> HTTP_AUDIT_SYSLOG = setting(
+            "http.auditSyslog", SettingType.hostAndPort(), "syslog collector that receives the audit log over TLS");
     public static final Setting<Path> HTTP_AUDIT_SYSLOG_AUTHORITY = path(
             "http.auditSyslogAuthority",
             "CA certificates for verifying the collector (PEM, PKCS#12 or JKS); defaults to the JVM truststore");
@@ -188,15 +197,15 @@ public final class Settings {
     public static final Setting<Path> HTTP_TLS_REVOKED = revoked("http.tls");
     public static final Setting<Set<String>> HTTP_PROXIES = setting(
             "http.proxies",
-            Kind.proxies(),
+            SettingType.proxies(),
             "",
             "IP addresses or CIDR ranges of proxies whose X-Forwarded-For and X-Forwarded-Proto headers are"
                     + " trusted");
     /** All that {@link #HTTP_CLIENTS_OF} can have. */
     public static final String ALL_CENTERS = OtherCenter.allWords();
 
-    public static final Setting<Set<OtherCenter>> HTTP_CLIENTS_OF =
-            setting("http.clientsOf", Kind.centers(), "", "other configuration centers whose clients are also served");
+    public static final Setting<Set<OtherCenter>> HTTP_CLIENTS_OF = setting(
+            "http.clientsOf", SettingType.centers(), "", "other configuration centers whose clients are also served");
     public static final Setting<Path> HTTP_APOLLO_KEY_FILE = path(
             "http.apolloKeyFile",
             "file containing the master secret from which Apollo access keys are derived; must be the same on"
@@ -204,80 +213,82 @@ public final class Settings {
     public static final Setting<String> HTTP_APOLLO_KEY = secret("http.apolloKey", "the master secret");
     public static final Setting<Integer> HTTP_NACOS_GRPC_PORT = setting(
             "http.nacosGrpcPort",
-            Kind.port(),
+            SettingType.port(),
             "gRPC port for Nacos 2.x and later clients, if enabled in http.clientsOf; 0 picks a free port."
                     + " Defaults to http.port + 1000, where clients expect it");
     public static final Setting<SortedMap<String, URI>> HTTP_OTHER_CLUSTERS = setting(
             "http.otherClusters",
-            Kind.addresses(),
+            SettingType.addresses(),
             "other clusters whose namespaces the admin UI also shows, as NAME=URL");
     public static final Setting<Path> HTTP_OTHER_CLUSTERS_AUTHORITY = path(
             "http.otherClustersAuthority",
             "CA certificates for verifying the other clusters (PEM or JKS); defaults to the JVM truststore");
     public static final Setting<Integer> HTTP_STRICT_SECONDS = setting(
             "http.strictTransportSeconds",
-            Kind.small(0, Integer.MAX_VALUE),
+            SettingType.small(0, Integer.MAX_VALUE),
             "31536000",
             "HSTS max-age in seconds, which applies to every port of the host; 0 clears the policy in browsers");
     public static final Setting<Integer> HTTP_SIGN_IN_IDLE_MS = setting(
             "http.signInIdleMs",
-            Kind.small(0, DAY_MS),
+            SettingType.small(0, DAY_MS),
             "3600000",
             "idle timeout of a browser login, in milliseconds; 0 applies only the 12-hour maximum lifetime; must"
                     + " be the same on all servers");
     public static final Setting<Integer> HTTP_TOKEN_DAYS = setting(
             "http.tokenDays",
-            Kind.small(1, TokenLives.DAYS_MAX),
+            SettingType.small(1, TokenLifetimePolicy.DAYS_MAX),
             "365",
             "default lifetime of new access tokens, in days; must be the same on all servers");
     public static final Setting<Integer> HTTP_TOKEN_DAYS_MAX = setting(
             "http.tokenDaysMax",
-            Kind.small(0, TokenLives.DAYS_MAX),
+            SettingType.small(0, TokenLifetimePolicy.DAYS_MAX),
             "0",
             "maximum lifetime of new access tokens, in days; 0 allows non-expiring tokens; must be the same on"
                     + " all servers");
     public static final Setting<Integer> HTTP_PASSWORD_ROUNDS = setting(
             "http.passwordRounds",
-            Kind.small(10_000, 100_000_000),
+            SettingType.small(10_000, 100_000_000),
             "600000",
             "PBKDF2 iterations for new passwords; higher values slow down both guessing and sign-in");
     public static final Setting<String> HTTP_URL = setting(
             "http.url",
-            Kind.text(8, 1_024),
+            SettingType.text(8, 1_024),
             "public URL of the admin UI, such as https://config.example:8080; used for the OpenID Connect"
                     + " redirect");
     public static final Setting<String> HTTP_OIDC_ISSUER = setting(
-            "http.oidcIssuer", Kind.text(8, 1_024), "issuer URL of the OpenID Connect provider for single sign-on");
+            "http.oidcIssuer",
+            SettingType.text(8, 1_024),
+            "issuer URL of the OpenID Connect provider for single sign-on");
     public static final Setting<String> HTTP_OIDC_TENANTS = setting(
             "http.oidcTenants",
-            Kind.text(0, 10_000),
+            SettingType.text(0, 10_000),
             "",
             "allowed tenant IDs, for a multi-tenant Microsoft Entra issuer");
     public static final Setting<String> HTTP_OIDC_CLIENT_ID =
-            setting("http.oidcClientId", Kind.text(1, 1_024), "OpenID Connect client ID");
+            setting("http.oidcClientId", SettingType.text(1, 1_024), "OpenID Connect client ID");
     public static final Setting<Path> HTTP_OIDC_CLIENT_SECRET_FILE =
             path("http.oidcClientSecretFile", "file containing the OpenID Connect client secret");
     public static final Setting<String> HTTP_OIDC_CLIENT_SECRET = secret("http.oidcClientSecret", "the client secret");
     public static final Setting<String> HTTP_OIDC_ROLES = setting(
             "http.oidcRoles",
-            Kind.text(0, 100_000),
+            SettingType.text(0, 100_000),
             "",
             "mapping from provider groups to roles, such as developers=editor, \"CN=ops,DC=company\"=admin");
-    public static final Setting<String> HTTP_OIDC_NAME_CLAIM =
-            setting("http.oidcNameClaim", Kind.text(1, 100), "preferred_username", "claim that holds the user name");
+    public static final Setting<String> HTTP_OIDC_NAME_CLAIM = setting(
+            "http.oidcNameClaim", SettingType.text(1, 100), "preferred_username", "claim that holds the user name");
     public static final Setting<String> HTTP_OIDC_GROUPS_CLAIM = setting(
             "http.oidcGroupsClaim",
-            Kind.text(1, 300),
+            SettingType.text(1, 300),
             "groups",
             "claim that holds the groups, such as realm_access.roles");
     public static final Setting<String> HTTP_OIDC_SCOPES = setting(
             "http.oidcScopes",
-            Kind.text(1, 1_024),
+            SettingType.text(1, 1_024),
             "scopes to request, such as openid profile; defaults to those of openid, profile, email and groups"
                     + " that the provider supports");
     public static final Setting<Integer> HTTP_OIDC_TOKEN_DAYS = setting(
             "http.oidcTokenDays",
-            Kind.small(0, TokenLives.DAYS_MAX),
+            SettingType.small(0, TokenLifetimePolicy.DAYS_MAX),
             "7",
             "days after a user's last single sign-on until their personal tokens expire; 0 for never; must be"
                     + " the same on all servers");
@@ -286,15 +297,17 @@ public final class Settings {
             "CA certificates for verifying the identity provider (PEM, PKCS#12 or JKS); defaults to the JVM"
                     + " truststore");
 
-    public static final Setting<SortedMap<Integer, ServerEntry>> PEERS_SERVERS = setting(
+    public static final Setting<SortedMap<Integer, MemberSpec>> PEERS_SERVERS = setting(
             "peers.servers",
-            Kind.servers(),
+            SettingType.servers(),
             "initial members as comma-separated id=host:port; defaults to a single server");
     public static final Setting<String> PEERS_ADDRESS = setting(
-            "peers.address", Kind.host(), "bind address of the peer port; defaults to the host in this server's entry");
+            "peers.address",
+            SettingType.host(),
+            "bind address of the peer port; defaults to the host in this server's entry");
     public static final Setting<String> PEERS_CLUSTER = setting(
             "peers.cluster",
-            Kind.name(PeerCredentials.CLUSTER_CHARS_MAX),
+            SettingType.name(PeerCredentials.CLUSTER_CHARS_MAX),
             "cluster name; must be the same on all servers");
     public static final Setting<Path> PEERS_SECRET_FILE =
             path("peers.secretFile", "file containing the shared secret that authenticates peers");
@@ -308,63 +321,63 @@ public final class Settings {
             flag("peers.insecure", false, "allow unauthenticated peers on other machines");
     public static final Setting<Integer> PEERS_FRAME_BYTES_MAX = setting(
             "peers.frameBytesMax",
-            Kind.small(PeerTransport.FRAME_BYTES_MAX, 256 * MIB),
+            SettingType.small(PeerTransport.FRAME_BYTES_MAX, 256 * MIB),
             "16777216",
             "maximum size of a peer frame, in bytes");
     public static final Setting<Long> PEERS_UNSENT_BYTES_MAX = setting(
             "peers.unsentBytesMax",
-            Kind.whole(MIB, 64L << 30),
+            SettingType.whole(MIB, 64L << 30),
             "268435456",
             "maximum unsent bytes per peer before the link is reset");
 
     public static final Setting<Integer> ENGINE_TICK_MS = setting(
             "engine.tickMs",
-            Kind.small(1, 1_000),
+            SettingType.small(1, 1_000),
             "20",
             "engine tick interval, in milliseconds; must be the same on all servers");
     public static final Setting<Integer> ENGINE_INIT_LIMIT_MS = setting(
             "engine.initLimitMs",
-            Kind.small(100, DAY_MS),
+            SettingType.small(100, DAY_MS),
             "10000",
             "inactivity timeout while a follower synchronizes, in milliseconds");
-    public static final Setting<Integer> ENGINE_SYNC_LIMIT_MS =
-            setting("engine.syncLimitMs", Kind.small(100, DAY_MS), "1500", "peer heartbeat timeout, in milliseconds");
+    public static final Setting<Integer> ENGINE_SYNC_LIMIT_MS = setting(
+            "engine.syncLimitMs", SettingType.small(100, DAY_MS), "1500", "peer heartbeat timeout, in milliseconds");
     public static final Setting<Integer> ENGINE_EVENT_LOOPS = setting(
             "engine.eventLoops",
-            Kind.small(1, 64),
+            SettingType.small(1, 64),
             "number of event loop threads for clients, HTTP and peers; defaults to half the processors, at most 8");
-    public static final Setting<Integer> ENGINE_PENDING_MAX =
-            setting("engine.pendingMax", Kind.small(1, 10_000_000), "20000", "maximum number of uncommitted writes");
+    public static final Setting<Integer> ENGINE_PENDING_MAX = setting(
+            "engine.pendingMax", SettingType.small(1, 10_000_000), "20000", "maximum number of uncommitted writes");
     public static final Setting<Long> ENGINE_PENDING_BYTES_MAX = setting(
             "engine.pendingBytesMax",
-            Kind.whole(MIB, 64L << 30),
+            SettingType.whole(MIB, 64L << 30),
             "67108864",
             "maximum total size of uncommitted writes, in bytes");
     public static final Setting<Integer> ENGINE_SNAPSHOT_TXNS = setting(
             "engine.snapshotTxns",
-            Kind.small(1, Integer.MAX_VALUE),
+            SettingType.small(1, Integer.MAX_VALUE),
             "100000",
             "take a snapshot after this many transactions");
     public static final Setting<Long> ENGINE_SNAPSHOT_BYTES = setting(
             "engine.snapshotBytes",
-            Kind.whole(1, 1L << 40),
+            SettingType.whole(1, 1L << 40),
             "134217728",
             "take a snapshot after this many bytes of transactions");
     public static final Setting<Integer> ENGINE_SNAPSHOTS_KEPT =
-            setting("engine.snapshotsKept", Kind.small(1, 1_000), "3", "number of snapshots to retain");
+            setting("engine.snapshotsKept", SettingType.small(1, 1_000), "3", "number of snapshots to retain");
     public static final Setting<Long> ENGINE_SNAPSHOT_WRITE_BYTES_PER_SECOND = setting(
             "engine.snapshotWriteBytesPerSecond",
-            Kind.whole(MIB, 1L << 40),
+            SettingType.whole(MIB, 1L << 40),
             "16777216",
             "rate limit for writing snapshots, in bytes per second, which leaves disk bandwidth for the journal");
     public static final Setting<Long> ENGINE_SNAPSHOT_SEND_BYTES_PER_SECOND = setting(
             "engine.snapshotSendBytesPerSecond",
-            Kind.whole(MIB, 1L << 40),
+            SettingType.whole(MIB, 1L << 40),
             "134217728",
             "rate limit for sending a snapshot to a lagging server, in bytes per second");
     public static final Setting<Integer> ENGINE_CONTAINER_CHECK_MS = setting(
             "engine.containerCheckMs",
-            Kind.small(1, DAY_MS),
+            SettingType.small(1, DAY_MS),
             "60000",
             "interval between scans for empty containers and expired TTL znodes, in milliseconds");
     public static final Setting<Boolean> ENGINE_SHORT_EPOCHS = flag(
@@ -407,33 +420,33 @@ public final class Settings {
     }
 
     private static Setting<Path> path(String name, String help) {
-        return setting(name, Kind.path(), help);
+        return setting(name, SettingType.path(), help);
     }
 
     private static Setting<Boolean> flag(String name, boolean fallback, String help) {
-        return setting(name, Kind.flag(), Boolean.toString(fallback), help);
+        return setting(name, SettingType.flag(), Boolean.toString(fallback), help);
     }
 
     /** Of a file, chosen by the person who made that file. */
     private static Setting<String> password(String name) {
-        return secret(name, Kind.text(0, 1_024), "the password as a literal value, instead of " + name + "File");
+        return secret(name, SettingType.text(0, 1_024), "the password as a literal value, instead of " + name + "File");
     }
 
     /** Long enough that nobody can find it by trying, even with data that was recorded on the network. */
     private static Setting<String> secret(String name, String what) {
-        return secret(name, Kind.text(16, 1_024), what + " as a literal value, instead of " + name + "File");
+        return secret(name, SettingType.text(16, 1_024), what + " as a literal value, instead of " + name + "File");
     }
 
-    private static Setting<String> secret(String name, Kind<String> kind, String help) {
+    private static Setting<String> secret(String name, SettingType<String> kind, String help) {
         return declare(new Setting<>(name, kind, null, help, true));
     }
 
     /** Without a default: {@code help} says what happens. */
-    private static <T> Setting<T> setting(String name, Kind<T> kind, String help) {
+    private static <T> Setting<T> setting(String name, SettingType<T> kind, String help) {
         return declare(new Setting<>(name, kind, null, help, false));
     }
 
-    private static <T> Setting<T> setting(String name, Kind<T> kind, String fallback, String help) {
+    private static <T> Setting<T> setting(String name, SettingType<T> kind, String fallback, String help) {
         return declare(new Setting<>(name, kind, fallback, help, false));
     }
 

@@ -1,9 +1,9 @@
 package io.latchkey.server.settings;
 
 import io.latchkey.server.peer.PeerAddress;
-import io.latchkey.server.settings.Kind.WrongPart;
 import io.latchkey.server.settings.ResolvedSettings.SourcedValue;
 import io.latchkey.server.settings.ResolvedSettings.SourcedValue.Source;
+import io.latchkey.server.settings.SettingType.WrongPart;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -52,7 +52,7 @@ public final class SettingsLoader {
 
     private final Map<String, String> environment;
     private final Map<Setting<?>, String> flags;
-    private final Problems problems = new Problems();
+    private final ValidationErrors problems = new ValidationErrors();
     private final List<String> notices = new ArrayList<>();
 
     private SettingsLoader(Map<String, String> environment, Map<Setting<?>, String> flags) {
@@ -127,7 +127,7 @@ public final class SettingsLoader {
             if (name.startsWith(Settings.ENVIRONMENT_PREFIX) && !names.contains(name)) {
                 // LATCHKEY_CA, which is for commands, is no mistyped LATCHKEY_ID: something has to be alike
                 int alike = name.length() - Settings.ENVIRONMENT_PREFIX.length() - 1;
-                String suggestion = Suggestion.among(names, name, Math.min(2, alike));
+                String suggestion = NameSuggester.among(names, name, Math.min(2, alike));
                 if (!suggestion.isEmpty()) {
                     notices.add("ignoring the unknown environment variable " + name + suggestion);
                 }
@@ -141,11 +141,11 @@ public final class SettingsLoader {
                 throw new ConfigException(
                         file + " exceeds the configuration file limit of " + FILE_BYTES_MAX + " bytes");
             }
-            return SettingsText.read(file);
+            return SettingsFileDecoder.read(file);
         } catch (NoSuchFileException e) {
             throw new ConfigException("file not found: " + file.toAbsolutePath());
         } catch (IOException e) {
-            throw new ConfigException("cannot read " + file.toAbsolutePath() + ": " + FileTrouble.why(e));
+            throw new ConfigException("cannot read " + file.toAbsolutePath() + ": " + IoErrorMessages.why(e));
         }
     }
 
@@ -214,7 +214,7 @@ public final class SettingsLoader {
         Path file = Path.of(dataDir.text().strip()).resolve("myid");
         if (Files.exists(file)) {
             try {
-                return new SourcedValue(SettingsText.read(file).strip(), Source.FILE, file.toString());
+                return new SourcedValue(SettingsFileDecoder.read(file).strip(), Source.FILE, file.toString());
             } catch (IOException | ConfigException e) {
                 problems.add("cannot read " + file + ": " + e);
                 return null;
@@ -273,7 +273,7 @@ public final class SettingsLoader {
         private static final int ALIASES_MAX = 10;
 
         private final String file;
-        private final Problems problems;
+        private final ValidationErrors problems;
         private final Map<Setting<?>, SourcedValue> found = new LinkedHashMap<>();
         /**
          * The number of lists and sections that stand where a value belongs. They are reported at once, so the value
@@ -281,13 +281,13 @@ public final class SettingsLoader {
          */
         private int misplaced;
 
-        private YamlFile(String file, Problems problems) {
+        private YamlFile(String file, ValidationErrors problems) {
             this.file = file;
             this.problems = problems;
         }
 
         /** @param file its name, for messages */
-        static Map<Setting<?>, SourcedValue> parse(String file, String text, Problems problems) {
+        static Map<Setting<?>, SourcedValue> parse(String file, String text, ValidationErrors problems) {
             YamlFile yaml = new YamlFile(file, problems);
             LoadSettings limits = LoadSettings.builder()
                     .setCodePointLimit(CHARS_MAX)
@@ -339,7 +339,7 @@ public final class SettingsLoader {
                 } else {
                     // without what follows a colon or = that lacks its space: it may be a secret
                     problems.add(at(entry.getKeyNode()) + ": \"" + name.replaceFirst("[:=].*", "")
-                            + "\" is not a setting" + Suggestion.among(names(), name));
+                            + "\" is not a setting" + NameSuggester.among(names(), name));
                 }
             }
         }
@@ -353,15 +353,15 @@ public final class SettingsLoader {
         }
 
         private @Nullable String text(Setting<?> setting, Node value) {
-            Kind.Form form = setting.kind().form();
+            SettingType.Form form = setting.kind().form();
             if (value instanceof ScalarNode scalar) {
                 return scalar.getValue();
             }
             int before = misplaced;
             List<String> items = null;
-            if (value instanceof SequenceNode list && form == Kind.Form.LIST) {
+            if (value instanceof SequenceNode list && form == SettingType.Form.LIST) {
                 items = list.getValue().stream().map(this::scalar).toList();
-            } else if (value instanceof MappingNode map && form == Kind.Form.MAP) {
+            } else if (value instanceof MappingNode map && form == SettingType.Form.MAP) {
                 items = map.getValue().stream()
                         .map(e -> scalar(e.getKeyNode()) + "=" + scalar(e.getValueNode()))
                         .toList();

@@ -1,7 +1,7 @@
 package io.latchkey.server.settings;
 
-import io.latchkey.server.membership.ServerEntry;
-import io.latchkey.server.membership.ZooKeeperServers;
+import io.latchkey.server.membership.MemberSpec;
+import io.latchkey.server.membership.ZooCfgServerParser;
 import io.latchkey.server.peer.PeerAddress;
 import io.latchkey.server.settings.ResolvedSettings.SourcedValue;
 import io.latchkey.server.settings.ResolvedSettings.SourcedValue.Source;
@@ -80,19 +80,19 @@ final class ZooCfg {
     private static final String ALWAYS_ANSWERED = "srvr";
 
     private final String file;
-    private final Problems problems;
+    private final ValidationErrors problems;
     final Map<Setting<?>, SourcedValue> found = new LinkedHashMap<>();
-    final SortedMap<Integer, ServerEntry> servers = new TreeMap<>();
+    final SortedMap<Integer, MemberSpec> servers = new TreeMap<>();
     /** Keys that are ignored. */
     final SortedSet<String> withoutMeaning = new TreeSet<>();
     /** Of other things that differ from the file. */
     final List<String> notices = new ArrayList<>();
 
-    private final ZooKeeperServers lines = new ZooKeeperServers();
+    private final ZooCfgServerParser lines = new ZooCfgServerParser();
     /** The ports for TLS that lines of servers name. Each server has its own in its settings; others don't ask. */
     private final Map<String, String> securePorts = new HashMap<>();
 
-    private ZooCfg(String file, Problems problems) {
+    private ZooCfg(String file, ValidationErrors problems) {
         this.file = file;
         this.problems = problems;
     }
@@ -101,7 +101,7 @@ final class ZooCfg {
      * @param file its name, for messages
      * @param flags what ZooKeeper is told beside the file
      */
-    static ZooCfg parse(String file, String text, ZooKeeperFlags flags, Problems problems) {
+    static ZooCfg parse(String file, String text, ZooKeeperFlags flags, ValidationErrors problems) {
         ZooCfg cfg = new ZooCfg(file, problems);
         Properties properties = cfg.properties(text);
         cfg.read(properties);
@@ -164,7 +164,7 @@ final class ZooCfg {
     }
 
     private void readOther(String key, String value) {
-        if (ZooKeeperServers.concerns(key)) {
+        if (ZooCfgServerParser.concerns(key)) {
             readServer(key, value);
         } else if (key.equals("4lw.commands.whitelist")) {
             put(Settings.CLIENT_FOUR_LETTER_WORDS, whitelist(value), key);
@@ -223,7 +223,7 @@ final class ZooCfg {
     private void readDynamic(Path dynamic) {
         try {
             ZooCfg other = new ZooCfg(dynamic.toString(), problems);
-            Properties properties = other.properties(SettingsText.read(dynamic));
+            Properties properties = other.properties(SettingsFileDecoder.read(dynamic));
             for (String key : new TreeSet<>(properties.stringPropertyNames())) {
                 other.readOther(key, properties.getProperty(key).strip());
             }
@@ -232,7 +232,7 @@ final class ZooCfg {
             withoutMeaning.addAll(other.withoutMeaning);
         } catch (IOException | ConfigException e) {
             problems.add(place("dynamicConfigFile") + ": cannot read " + dynamic.toAbsolutePath() + ": "
-                    + (e instanceof IOException io ? FileTrouble.why(io) : e.getMessage()));
+                    + (e instanceof IOException io ? IoErrorMessages.why(io) : e.getMessage()));
         }
     }
 
@@ -248,7 +248,7 @@ final class ZooCfg {
     /** ZooKeeper takes any number. What is a limit or a pause there must not keep a server from starting here. */
     private void keepWithinRanges() {
         found.replaceAll((setting, given) -> {
-            Kind.Range range = setting.kind().range();
+            SettingType.Range range = setting.kind().range();
             if (range == null || PORTS.contains(setting)) {
                 return given;
             }
@@ -279,7 +279,7 @@ final class ZooCfg {
     /** Takes the addresses for clients from the line of server {@code id}, if the file does not give them elsewhere. */
     void addPortsOf(int id) {
         String line = "server." + id;
-        ServerEntry self = servers.get(id);
+        MemberSpec self = servers.get(id);
         if (self != null && !self.address().clients().isEmpty() && !found.containsKey(Settings.CLIENT_PORT)) {
             put(Settings.CLIENT_PORT, self.address().clientPort(), line);
             if (!self.address().clientHost().isEmpty()) {
@@ -300,7 +300,7 @@ final class ZooCfg {
     /** With a port for TLS alone, ZooKeeper opens no other. */
     void closeWithoutTls() {
         if (found.containsKey(Settings.CLIENT_TLS_PORT) && !found.containsKey(Settings.CLIENT_PORT)) {
-            put(Settings.CLIENT_PORT, Kind.NONE, "clientPort (not set)");
+            put(Settings.CLIENT_PORT, SettingType.NONE, "clientPort (not set)");
         }
     }
 

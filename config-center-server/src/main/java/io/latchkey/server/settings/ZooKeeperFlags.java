@@ -50,7 +50,9 @@ final class ZooKeeperFlags {
     /** Empty if there is none, or if it can't be read: it is not what the server was told to read. */
     private static String text(Path script) {
         try {
-            return Files.isRegularFile(script) && Files.size(script) <= BYTES_MAX ? SettingsText.read(script) : "";
+            return Files.isRegularFile(script) && Files.size(script) <= BYTES_MAX
+                    ? SettingsFileDecoder.read(script)
+                    : "";
         } catch (IOException | ConfigException e) {
             return "";
         }

@@ -2,7 +2,7 @@ package io.latchkey.server.zk;
 
 import io.latchkey.protocol.ErrorCode;
 import io.latchkey.protocol.OpCode;
-import io.latchkey.server.delivery.Receipt;
+import io.latchkey.server.delivery.DeliveryAck;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.Request;
 import io.latchkey.zab.tree.Submission.Note;
@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 sealed interface ClientRequest {
     /** Answered from this loop's view, when the request has its turn on the connection. */
     sealed interface Local extends ClientRequest {
-        void performOn(LocalRequests handler, int xid);
+        void performOn(ReadRequestHandler handler, int xid);
     }
 
     /** Ordered by the leader; answered when it is committed on this server. */
@@ -51,7 +51,7 @@ sealed interface ClientRequest {
     /** A ping to a server without a leader. */
     record Pong() implements Local {
         @Override
-        public void performOn(LocalRequests handler, int xid) {
+        public void performOn(ReadRequestHandler handler, int xid) {
             handler.ping();
         }
     }
@@ -60,7 +60,7 @@ sealed interface ClientRequest {
     record Sync(String path) implements ClientRequest {}
 
     /**
-     * Its effect depends on the present members, see {@link Reconfigurations}.
+     * Its effect depends on the present members, see {@link ReconfigHandler}.
      *
      * @param joining entries of servers to add, separated by commas
      * @param leaving ids of servers to remove, separated by commas
@@ -133,7 +133,7 @@ sealed interface ClientRequest {
     /** @param paths of entries that an earlier connection of the session has made */
     record Rejoin(List<String> paths) implements Local {
         @Override
-        public void performOn(LocalRequests handler, int xid) {
+        public void performOn(ReadRequestHandler handler, int xid) {
             handler.locks().rejoin(xid, this);
         }
     }
@@ -155,22 +155,22 @@ sealed interface ClientRequest {
             Map<String, String> labels)
             implements Local {
         @Override
-        public void performOn(LocalRequests handler, int xid) {
+        public void performOn(ReadRequestHandler handler, int xid) {
             handler.follows().follow(xid, this);
         }
     }
 
     /** What has become of the values: all up to the zxid are taken, but for those that are refused. */
-    record Taken(int id, long zxid, List<Receipt.Refusal> refused) implements Local {
+    record Taken(int id, long zxid, List<DeliveryAck.Refusal> refused) implements Local {
         @Override
-        public void performOn(LocalRequests handler, int xid) {
+        public void performOn(ReadRequestHandler handler, int xid) {
             handler.follows().taken(xid, this);
         }
     }
 
     record Unfollow(int id) implements Local {
         @Override
-        public void performOn(LocalRequests handler, int xid) {
+        public void performOn(ReadRequestHandler handler, int xid) {
             handler.follows().unfollow(xid, this);
         }
     }
@@ -199,49 +199,49 @@ sealed interface ClientRequest {
 
     record Exists(String path, boolean watch) implements Local {
         @Override
-        public void performOn(LocalRequests handler, int xid) {
+        public void performOn(ReadRequestHandler handler, int xid) {
             handler.exists(xid, this);
         }
     }
 
     record GetData(String path, boolean watch) implements Local {
         @Override
-        public void performOn(LocalRequests handler, int xid) {
+        public void performOn(ReadRequestHandler handler, int xid) {
             handler.getData(xid, this);
         }
     }
 
     record GetAcl(String path) implements Local {
         @Override
-        public void performOn(LocalRequests handler, int xid) {
+        public void performOn(ReadRequestHandler handler, int xid) {
             handler.getAcl(xid, this);
         }
     }
 
     record GetChildren(String path, boolean watch, boolean withStat) implements Local {
         @Override
-        public void performOn(LocalRequests handler, int xid) {
+        public void performOn(ReadRequestHandler handler, int xid) {
             handler.getChildren(xid, this);
         }
     }
 
     record CountDescendants(String path) implements Local {
         @Override
-        public void performOn(LocalRequests handler, int xid) {
+        public void performOn(ReadRequestHandler handler, int xid) {
             handler.countDescendants(xid, this);
         }
     }
 
     record GetEphemerals(@Nullable String prefix) implements Local {
         @Override
-        public void performOn(LocalRequests handler, int xid) {
+        public void performOn(ReadRequestHandler handler, int xid) {
             handler.getEphemerals(xid, this);
         }
     }
 
     record WhoAmI() implements Local {
         @Override
-        public void performOn(LocalRequests handler, int xid) {
+        public void performOn(ReadRequestHandler handler, int xid) {
             handler.whoAmI(xid);
         }
     }
@@ -249,28 +249,28 @@ sealed interface ClientRequest {
     /** @param ops only GetData, and GetChildren without its Stat; none has a watch */
     record MultiRead(List<Local> ops) implements Local {
         @Override
-        public void performOn(LocalRequests handler, int xid) {
+        public void performOn(ReadRequestHandler handler, int xid) {
             handler.multiRead(xid, this);
         }
     }
 
     record AddWatch(String path, WatchMode mode) implements Local {
         @Override
-        public void performOn(LocalRequests handler, int xid) {
+        public void performOn(ReadRequestHandler handler, int xid) {
             handler.watches().addWatch(xid, this);
         }
     }
 
     record CheckWatches(String path, WatchSelection selection) implements Local {
         @Override
-        public void performOn(LocalRequests handler, int xid) {
+        public void performOn(ReadRequestHandler handler, int xid) {
             handler.watches().checkWatches(xid, this);
         }
     }
 
     record RemoveWatches(String path, WatchSelection selection) implements Local {
         @Override
-        public void performOn(LocalRequests handler, int xid) {
+        public void performOn(ReadRequestHandler handler, int xid) {
             handler.watches().removeWatches(xid, this);
         }
     }
@@ -285,7 +285,7 @@ sealed interface ClientRequest {
             List<String> recursive)
             implements Local {
         @Override
-        public void performOn(LocalRequests handler, int xid) {
+        public void performOn(ReadRequestHandler handler, int xid) {
             handler.watches().setWatches(xid, this);
         }
     }
@@ -293,7 +293,7 @@ sealed interface ClientRequest {
     /** Answers a request that this server does not support, or could not read. It never reaches the engine. */
     record Refusal(ErrorCode why, boolean closes) implements Local {
         @Override
-        public void performOn(LocalRequests handler, int xid) {
+        public void performOn(ReadRequestHandler handler, int xid) {
             handler.refuse(xid, this);
         }
     }

@@ -1,6 +1,6 @@
 package io.latchkey.server.zk;
 
-import io.latchkey.protocol.Extension;
+import io.latchkey.protocol.ProtocolExtension;
 import io.latchkey.server.replica.SessionIds;
 import io.latchkey.zab.tree.Session;
 
@@ -31,7 +31,7 @@ record ConnectFrame(
     private static final int PROTOCOL_VERSION = 0;
     private static final byte[] NO_PASSWORD = new byte[PASSWORD_BYTES];
 
-    /** @throws MalformedRequest if the bytes are no such frame */
+    /** @throws MalformedRequestException if the bytes are no such frame */
     static ConnectFrame decode(JuteReader in) {
         in.int32(); // the client's protocol version, which ZooKeeper does not look at either
         long lastZxidSeen = in.int64();
@@ -41,7 +41,7 @@ record ConnectFrame(
         boolean knowsReadOnly = in.remaining() > 0;
         boolean takesReadOnly = knowsReadOnly && in.bool();
         int extension = extension(in);
-        boolean seeksLeader = extension >= FLAGS_VERSION && (in.int32() & Extension.SEEKS_LEADER) != 0;
+        boolean seeksLeader = extension >= FLAGS_VERSION && (in.int32() & ProtocolExtension.SEEKS_LEADER) != 0;
         return new ConnectFrame(
                 lastZxidSeen,
                 timeoutMs,
@@ -59,10 +59,10 @@ record ConnectFrame(
         if (bytes == 0) {
             return 0;
         }
-        if (bytes < Extension.BYTES || in.int32() != Extension.MAGIC) {
-            throw new MalformedRequest("the connect request has " + bytes + " unexpected trailing bytes");
+        if (bytes < ProtocolExtension.BYTES || in.int32() != ProtocolExtension.MAGIC) {
+            throw new MalformedRequestException("the connect request has " + bytes + " unexpected trailing bytes");
         }
-        return Math.max(0, Math.min(in.int32(), Extension.VERSION));
+        return Math.max(0, Math.min(in.int32(), ProtocolExtension.VERSION));
     }
 
     /** Answers that the session belongs to the client, on this connection. */
@@ -85,7 +85,7 @@ record ConnectFrame(
             out.bool(readOnly);
         }
         if (extension > 0) {
-            out.int32(Extension.MAGIC);
+            out.int32(ProtocolExtension.MAGIC);
             out.int32(extension);
         }
         if (extension >= FLAGS_VERSION) {
@@ -105,7 +105,7 @@ record ConnectFrame(
      */
     boolean tellBehind(JuteWriter out) {
         if (extension >= BEHIND_VERSION) {
-            answer(out, 0, NO_PASSWORD, 0, false, Extension.BEHIND);
+            answer(out, 0, NO_PASSWORD, 0, false, ProtocolExtension.BEHIND);
         }
         return extension >= BEHIND_VERSION;
     }
@@ -115,6 +115,6 @@ record ConnectFrame(
      * {@link #seeksLeader}.
      */
     void sendAway(JuteWriter out) {
-        answer(out, 0, NO_PASSWORD, 0, false, Extension.LEADER_ELSEWHERE);
+        answer(out, 0, NO_PASSWORD, 0, false, ProtocolExtension.LEADER_ELSEWHERE);
     }
 }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the fields of one frame. Every length and count is compared with the bytes that are left before memory is
- * allocated. One reader serves a connection for all its frames. All methods throw {@link MalformedRequest}.
+ * allocated. One reader serves a connection for all its frames. All methods throw {@link MalformedRequestException}.
  */
 final class JuteReader {
     private static final int STRING_BYTES_MIN = 4;
@@ -81,7 +81,7 @@ final class JuteReader {
     String path() {
         String path = string();
         if (path == null) {
-            throw new MalformedRequest("a path is missing");
+            throw new MalformedRequestException("a path is missing");
         }
         return path;
     }
@@ -120,7 +120,7 @@ final class JuteReader {
     int count(int elementBytesMin) {
         int count = int32();
         if (count > remaining() / elementBytesMin) {
-            throw new MalformedRequest(
+            throw new MalformedRequestException(
                     "a list of " + count + " elements does not fit in the remaining " + remaining() + " bytes");
         }
         return Math.max(0, count);
@@ -128,7 +128,7 @@ final class JuteReader {
 
     private int take(int length) {
         if (length < 0 || length > end - at) {
-            throw new MalformedRequest(
+            throw new MalformedRequestException(
                     "a field of " + length + " bytes does not fit in the remaining " + (end - at) + " bytes");
         }
         int from = at;

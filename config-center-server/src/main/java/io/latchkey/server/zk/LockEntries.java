@@ -1,7 +1,7 @@
 package io.latchkey.server.zk;
 
 import io.latchkey.protocol.ZPath;
-import io.latchkey.server.lock.MixedQueues;
+import io.latchkey.server.lock.KazooConflictDetector;
 import io.latchkey.zab.runtime.ZabServer.Committed;
 import io.latchkey.zab.tree.Change;
 import io.latchkey.zab.tree.DataTree;
@@ -77,8 +77,8 @@ final class LockEntries {
         }
         QueuePosition position = now.queue(entry.queue()).position(ZPath.name(entry.path()));
         Registration registration = new Registration(entry, position, listener);
-        LocalQueue local =
-                queues.computeIfAbsent(entry.queue(), queue -> new LocalQueue(MixedQueues.hasKazoos(now.queue(queue))));
+        LocalQueue local = queues.computeIfAbsent(
+                entry.queue(), queue -> new LocalQueue(KazooConflictDetector.hasKazoos(now.queue(queue))));
         Registration before = local.all.put(entry.path(), registration);
         if (before != null) {
             local.stopWaiting(before);
@@ -137,7 +137,8 @@ final class LockEntries {
                     onDeleted(local, deleted.path(), committed);
                     advance(local, queue, committed);
                 }
-            } else if (changes.get(i) instanceof Change.Created created && MixedQueues.isKazoos(created.path())) {
+            } else if (changes.get(i) instanceof Change.Created created
+                    && KazooConflictDetector.isKazoos(created.path())) {
                 onKazoo(queues.get(ZPath.parent(created.path())), committed.zxid());
             }
         }

@@ -12,11 +12,11 @@ final class PacketCounters {
     private final AtomicLong sent = new AtomicLong();
     private final AtomicLong opened = new AtomicLong();
     private final AtomicLong closed = new AtomicLong();
-    private final ValueCounter receivedBytes = new ValueCounter();
-    private final ValueCounter answerBytes = new ValueCounter();
-    private final ValueCounter eventBytes = new ValueCounter();
-    private final ValueCounter readNanos = new ValueCounter();
-    private final ValueCounter updateNanos = new ValueCounter();
+    private final MinAvgMaxRecorder receivedBytes = new MinAvgMaxRecorder();
+    private final MinAvgMaxRecorder answerBytes = new MinAvgMaxRecorder();
+    private final MinAvgMaxRecorder eventBytes = new MinAvgMaxRecorder();
+    private final MinAvgMaxRecorder readNanos = new MinAvgMaxRecorder();
+    private final MinAvgMaxRecorder updateNanos = new MinAvgMaxRecorder();
 
     /** @param bytes of the frame, its length included */
     void received(int bytes) {
@@ -51,7 +51,7 @@ final class PacketCounters {
         sent.lazySet(0);
         opened.lazySet(0);
         closed.lazySet(0);
-        List.of(receivedBytes, answerBytes, eventBytes, readNanos, updateNanos).forEach(ValueCounter::reset);
+        List.of(receivedBytes, answerBytes, eventBytes, readNanos, updateNanos).forEach(MinAvgMaxRecorder::reset);
     }
 
     ServerReport.Packets packets() {

@@ -1,8 +1,8 @@
 package io.latchkey.server.zk;
 
 import io.latchkey.protocol.ErrorCode;
-import io.latchkey.protocol.Extension;
 import io.latchkey.protocol.OpCode;
+import io.latchkey.protocol.ProtocolExtension;
 import io.latchkey.protocol.Xid;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.Id;
@@ -126,8 +126,8 @@ final class ReplyCodec {
     /**
      * Keys with their values for a client that follows them.
      *
-     * @param flags {@link Extension#FIRST}, {@link Extension#LAST} and {@link Extension#REPLACED}
-     * @param keys  as {@link FollowRequests.KeyFollower} encodes them
+     * @param flags {@link ProtocolExtension#FIRST}, {@link ProtocolExtension#LAST} and {@link ProtocolExtension#REPLACED}
+     * @param keys  as {@link SubscriptionHandler.KeyFollower} encodes them
      */
     void pushed(long zxid, int id, int flags, byte[] keys) {
         int start = begin(Xid.PUSH, zxid);

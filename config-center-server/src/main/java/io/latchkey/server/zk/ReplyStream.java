@@ -52,7 +52,7 @@ final class ReplyStream {
     private static final int GATHERED_BYTES_MAX = 64 << 10;
 
     private final Channel channel;
-    private final ConnectionFigures figures;
+    private final ConnectionStats figures;
     private final ZkLoop loop;
     private final ZkConnection connection;
     private final MemoryLedger ledger;
@@ -79,7 +79,7 @@ final class ReplyStream {
 
     private boolean closing;
 
-    ReplyStream(Channel channel, ConnectionFigures figures, ZkLoop loop, ZkConnection connection) {
+    ReplyStream(Channel channel, ConnectionStats figures, ZkLoop loop, ZkConnection connection) {
         this.channel = channel;
         this.figures = figures;
         this.loop = loop;

@@ -2,7 +2,7 @@ package io.latchkey.server.zk;
 
 import io.latchkey.protocol.ErrorCode;
 import io.latchkey.protocol.OpCode;
-import io.latchkey.server.delivery.Receipt.Refusal;
+import io.latchkey.server.delivery.DeliveryAck.Refusal;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.CreateMode;
 import io.latchkey.zab.tree.Request;
@@ -49,7 +49,7 @@ final class RequestCodec {
         }
         try {
             return decode(op, in, sessionId);
-        } catch (MalformedRequest e) {
+        } catch (MalformedRequestException e) {
             return MALFORMED;
         }
     }
@@ -99,7 +99,7 @@ final class RequestCodec {
         String instance = in.text();
         int count = in.int32();
         if (count < 0 || count > LABELS_MAX) {
-            throw new MalformedRequest("too many labels: " + count);
+            throw new MalformedRequestException("too many labels: " + count);
         }
         Map<String, String> labels = new HashMap<>();
         for (int i = 0; i < count; i++) {
@@ -111,7 +111,7 @@ final class RequestCodec {
     private static List<Refusal> refusals(JuteReader in) {
         int count = in.int32();
         if (count < 0 || count > REFUSALS_MAX) {
-            throw new MalformedRequest("too many rejected values: " + count);
+            throw new MalformedRequestException("too many rejected values: " + count);
         }
         List<Refusal> refused = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
@@ -128,7 +128,7 @@ final class RequestCodec {
             case SET_DATA -> new Request.SetData(in.path(), in.buffer(), in.int32());
             case SET_ACL -> new Request.SetAcl(in.path(), in.acl(), in.int32());
             case CHECK -> new Request.Check(in.path(), in.int32());
-            default -> throw new MalformedRequest(op + " is not a write operation");
+            default -> throw new MalformedRequestException(op + " is not a write operation");
         };
     }
 
@@ -193,7 +193,7 @@ final class RequestCodec {
     private static int takingFlags(JuteReader in) {
         int flags = in.int32();
         if ((flags & ~(ONLY_IF_FREE | RETRIED)) != 0) {
-            throw new MalformedRequest("invalid flags " + flags + " for a queue entry");
+            throw new MalformedRequestException("invalid flags " + flags + " for a queue entry");
         }
         return flags;
     }
@@ -219,7 +219,7 @@ final class RequestCodec {
         if (op != null && op != OpCode.NOTED && decode(op, in, sessionId) instanceof ClientRequest.Update write) {
             return new ClientRequest.Update(write.op(), write.request(), write.ops(), note);
         }
-        throw new MalformedRequest("a comment is not allowed on " + op + ", which is not a write operation");
+        throw new MalformedRequestException("a comment is not allowed on " + op + ", which is not a write operation");
     }
 
     private static ClientRequest multi(JuteReader in) {
@@ -228,7 +228,7 @@ final class RequestCodec {
         for (OpCode op = nextOp(in); op != null; op = nextOp(in)) {
             Request request = update(op, in);
             if (op == OpCode.SET_ACL || (op != OpCode.CREATE_TTL && request instanceof Request.Refused)) {
-                throw new MalformedRequest(op + " is not allowed in a multi, or has unknown flags");
+                throw new MalformedRequestException(op + " is not allowed in a multi, or has unknown flags");
             }
             ops.add(op);
             requests.add(request);
@@ -246,7 +246,7 @@ final class RequestCodec {
             } else if (op == OpCode.GET_CHILDREN) {
                 ops.add(new ClientRequest.GetChildren(path, false, false));
             } else {
-                throw new MalformedRequest(op + " is not allowed in a read-only multi");
+                throw new MalformedRequestException(op + " is not allowed in a read-only multi");
             }
         }
         return List.copyOf(ops);
@@ -262,7 +262,7 @@ final class RequestCodec {
         }
         OpCode op = type == MULTI_END ? null : OpCode.of(type);
         if (op == null) {
-            throw new MalformedRequest("unknown operation " + type + " in a multi");
+            throw new MalformedRequestException("unknown operation " + type + " in a multi");
         }
         return op;
     }
@@ -288,14 +288,14 @@ final class RequestCodec {
         return switch (mode) {
             case 0 -> WatchMode.PERSISTENT;
             case 1 -> WatchMode.RECURSIVE;
-            default -> throw new MalformedRequest("unknown watch mode " + mode);
+            default -> throw new MalformedRequestException("unknown watch mode " + mode);
         };
     }
 
     private static WatchSelection selection(int type) {
         WatchSelection selection = WatchSelection.of(type);
         if (selection == null) {
-            throw new MalformedRequest("unknown watch type " + type);
+            throw new MalformedRequestException("unknown watch type " + type);
         }
         return selection;
     }

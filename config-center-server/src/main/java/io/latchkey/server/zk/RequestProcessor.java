@@ -2,11 +2,11 @@ package io.latchkey.server.zk;
 
 import io.latchkey.protocol.ErrorCode;
 import io.latchkey.protocol.OpCode;
-import io.latchkey.server.audit.AuditLog;
-import io.latchkey.server.config.ClientValues;
+import io.latchkey.server.audit.AuditEventRecorder;
+import io.latchkey.server.config.ClientWriteValidator;
 import io.latchkey.server.monitoring.TraceMask;
-import io.latchkey.server.security.authz.ClientRights;
-import io.latchkey.server.security.authz.ClientRights.ClientReads;
+import io.latchkey.server.security.authz.ClientPortAuthorizer;
+import io.latchkey.server.security.authz.ClientPortAuthorizer.ClientReads;
 import io.latchkey.server.security.authz.ReadScope.Sight;
 import io.latchkey.zab.runtime.ZabServer.Committed;
 import io.latchkey.zab.tree.AccessRules;
@@ -21,7 +21,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles the requests of one connection, each in its turn, which {@link RequestOrder} gives, and sends answers and
+ * Handles the requests of one connection, each in its turn, which {@link RequestSequencer} gives, and sends answers and
  * events. The content of an answer is decided in this turn, even if the client has no room for it yet. Otherwise, a
  * slow reader would see its own later writes in it. The same holds for events.
  *
@@ -39,10 +39,10 @@ final class RequestProcessor implements WatchingConnection, LockEntries.Listener
     private final ZkLoop loop;
     private final ZkLimits limits;
     private final ReplyStream replies;
-    private final LocalRequests local;
-    final RequestOrder order;
-    final SignInRequests signIn;
-    private final ConnectionFigures figures;
+    private final ReadRequestHandler local;
+    final RequestSequencer order;
+    final AuthRequestHandler signIn;
+    private final ConnectionStats figures;
     private final ClientReads reads = new ClientReads();
     private long sessionId;
     private long attachment;
@@ -53,16 +53,16 @@ final class RequestProcessor implements WatchingConnection, LockEntries.Listener
             ZkConnection connection,
             ZkLoop loop,
             ReplyStream replies,
-            ConnectionFigures figures,
-            @Nullable ShownCertificate certificate) {
+            ConnectionStats figures,
+            @Nullable ClientCertificate certificate) {
         this.connection = connection;
         this.loop = loop;
         this.limits = loop.server.config.limits();
         this.replies = replies;
         this.figures = figures;
-        this.local = new LocalRequests(this, replies, loop);
-        this.order = new RequestOrder(this, loop, local, figures);
-        this.signIn = new SignInRequests(connection, loop, replies, order, certificate);
+        this.local = new ReadRequestHandler(this, replies, loop);
+        this.order = new RequestSequencer(this, loop, local, figures);
+        this.signIn = new AuthRequestHandler(connection, loop, replies, order, certificate);
     }
 
     /**
@@ -98,8 +98,8 @@ final class RequestProcessor implements WatchingConnection, LockEntries.Listener
     }
 
     /** What the client may see now. */
-    ClientSight sight() {
-        return new ClientSight(reads.scope(loop.rights(), caller()), caller(), extension > 0);
+    ClientReadFilter sight() {
+        return new ClientReadFilter(reads.scope(loop.rights(), caller()), caller(), extension > 0);
     }
 
     /** How much the client may know of a node because its roles allow it to write there. */
@@ -111,11 +111,11 @@ final class RequestProcessor implements WatchingConnection, LockEntries.Listener
         connection.closeAfterReplies(why);
     }
 
-    /** @throws MalformedRequest if not even a header is there */
+    /** @throws MalformedRequestException if not even a header is there */
     void take(JuteReader frame) {
         int bytes = frame.remaining();
         if (bytes < HEADER_BYTES) {
-            throw new MalformedRequest("a request of " + bytes + " bytes is shorter than its header");
+            throw new MalformedRequestException("a request of " + bytes + " bytes is shorter than its header");
         }
         int xid = frame.int32();
         int type = frame.int32();
@@ -134,7 +134,7 @@ final class RequestProcessor implements WatchingConnection, LockEntries.Listener
         } else if (request instanceof ClientRequest.Local r && order.isEmpty()) {
             perform(r, xid);
         } else if (request instanceof ClientRequest.Update r
-                && ClientValues.concerns(loop.view().tree(), r.request())) {
+                && ClientWriteValidator.concerns(loop.view().tree(), r.request())) {
             lookAtValues(xid, r, bytes);
         } else {
             order.add(xid, request, bytes, false);
@@ -156,7 +156,7 @@ final class RequestProcessor implements WatchingConnection, LockEntries.Listener
         if (request instanceof ClientRequest.Update r) {
             Request lasting =
                     loop.server.config.rules().timesToLive() ? r.request() : RequestCodec.withoutTtl(r.request());
-            Request made = ClientRights.withFolders(lasting, loop.rights(), caller());
+            Request made = ClientPortAuthorizer.withFolders(lasting, loop.rights(), caller());
             return made == r.request() ? r : new ClientRequest.Update(r.op(), made, r.ops(), r.note());
         }
         return request instanceof ClientRequest.Reconfig r
@@ -223,7 +223,7 @@ final class RequestProcessor implements WatchingConnection, LockEntries.Listener
             byte[] text = loop.server.reconfigurations.membership.zooKeeperText(committed.tree());
             long zxid = loop.view().tree().zxid(); // others' changes may have been told since the commit
             replies.answer(zxid, out -> out.data(xid, zxid, text, r.stat()));
-            AuditLog.changedMembers(loop.view(), caller(), committed.tree());
+            AuditEventRecorder.changedMembers(loop.view(), caller(), committed.tree());
         } else if (request instanceof ClientRequest.Acquire r && !(result instanceof Result.Failed)) {
             local.locks().answer(xid, r, committed);
         } else if (request instanceof ClientRequest.TakePermits r && !(result instanceof Result.Failed)) {

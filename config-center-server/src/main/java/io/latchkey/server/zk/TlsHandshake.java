@@ -1,7 +1,7 @@
 package io.latchkey.server.zk;
 
-import io.latchkey.server.security.tls.FirstByte;
-import io.latchkey.server.security.tls.PortTls;
+import io.latchkey.server.security.tls.ServerTls;
+import io.latchkey.server.security.tls.TlsDetectionHandler;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.ssl.SslHandler;
@@ -37,13 +37,13 @@ final class TlsHandshake {
      */
     static void begin(
             ChannelHandlerContext ctx,
-            PortTls tls,
+            ServerTls tls,
             int timeoutMs,
-            Consumer<@Nullable ShownCertificate> done,
+            Consumer<@Nullable ClientCertificate> done,
             Consumer<Throwable> failed) {
         SslHandler handler = new SslHandler(tls.engine());
         handler.setHandshakeTimeoutMillis(timeoutMs);
-        FirstByte first = new FirstByte(true, (from, text) -> text ? NO_HTTP : new byte[0]);
+        TlsDetectionHandler first = new TlsDetectionHandler(true, (from, text) -> text ? NO_HTTP : new byte[0]);
         ctx.pipeline().addBefore(ctx.name(), "first-byte", first);
         ctx.pipeline().addBefore(ctx.name(), "tls", handler);
         var unused = handler.handshakeFuture().addListener(agreed -> {
@@ -60,11 +60,11 @@ final class TlsHandshake {
     }
 
     /** Null if the client has shown no certificate. */
-    private static @Nullable ShownCertificate certificate(PortTls tls, SSLSession session) {
-        X509Certificate shown = PortTls.shown(session);
+    private static @Nullable ClientCertificate certificate(ServerTls tls, SSLSession session) {
+        X509Certificate shown = ServerTls.shown(session);
         return shown == null
                 ? null
-                : new ShownCertificate(
+                : new ClientCertificate(
                         shown.getSubjectX500Principal().getName(X500Principal.RFC2253), tls.namesOf(session));
     }
 }

@@ -1,6 +1,6 @@
 package io.latchkey.server.zk;
 
-import io.latchkey.server.security.tls.PortTls;
+import io.latchkey.server.security.tls.ServerTls;
 import java.io.IOException;
 
 /**
@@ -8,7 +8,7 @@ import java.io.IOException;
  *
  * @param port 0 for any free one
  */
-public record TlsPort(String address, int port, PortTls tls) {
+public record TlsPort(String address, int port, ServerTls tls) {
     /** The server can't listen at this port. */
     public static final class Closed extends IOException {
         private static final long serialVersionUID = 1;

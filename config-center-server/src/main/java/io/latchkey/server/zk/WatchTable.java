@@ -11,7 +11,7 @@ import io.latchkey.zab.runtime.ZabServer.Committed;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.Change;
 import io.latchkey.zab.tree.DataTree;
-import io.latchkey.zab.tree.UnusedNodes;
+import io.latchkey.zab.tree.HiddenDefaultNodes;
 import io.latchkey.zab.tree.ZNode;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -52,11 +52,11 @@ final class WatchTable {
     private final WatchIndex children = new WatchIndex();
 
     /** How many watchers were told of an event at once. */
-    private final Map<EventType, ValueCounter> told = Map.of(
-            EventType.CREATED, new ValueCounter(),
-            EventType.DELETED, new ValueCounter(),
-            EventType.DATA, new ValueCounter(),
-            EventType.CHILDREN, new ValueCounter());
+    private final Map<EventType, MinAvgMaxRecorder> told = Map.of(
+            EventType.CREATED, new MinAvgMaxRecorder(),
+            EventType.DELETED, new MinAvgMaxRecorder(),
+            EventType.DATA, new MinAvgMaxRecorder(),
+            EventType.CHILDREN, new MinAvgMaxRecorder());
 
     private final AtomicInteger total = new AtomicInteger();
     private final AtomicInteger ofNodes = new AtomicInteger();
@@ -180,7 +180,7 @@ final class WatchTable {
                         c.node().acl());
                 fireChildren(c.path(), committed, before);
             } else if (change instanceof Change.Deleted c
-                    && !UnusedNodes.isUnused(c.was())) { // otherwise another node replaces it
+                    && !HiddenDefaultNodes.isUnused(c.was())) { // otherwise another node replaces it
                 // only one event, even for a client that watches both the node and its children
                 Set<WatchingConnection> found = new LinkedHashSet<>(node(c.path(), EventType.DELETED));
                 children.trigger(c.path(), found, watcher -> watcher.mayKnow(EventType.DELETED, c.path()));
@@ -221,7 +221,7 @@ final class WatchTable {
 
     private void tell(
             Set<WatchingConnection> watchers, EventType type, String path, long zxid, @Nullable List<Acl> acl) {
-        ValueCounter tally = told.get(type);
+        MinAvgMaxRecorder tally = told.get(type);
         if (tally != null && !watchers.isEmpty()) {
             tally.add(watchers.size());
         }
@@ -249,12 +249,12 @@ final class WatchTable {
     }
 
     private MinAvgMax told(EventType type) {
-        ValueCounter tally = told.get(type);
+        MinAvgMaxRecorder tally = told.get(type);
         return tally == null ? MinAvgMax.NONE : tally.spread();
     }
 
     void resetTold() {
-        told.values().forEach(ValueCounter::reset);
+        told.values().forEach(MinAvgMaxRecorder::reset);
     }
 
     /** Who watches which nodes. */

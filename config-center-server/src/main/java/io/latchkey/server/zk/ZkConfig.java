@@ -36,7 +36,7 @@ public record ZkConfig(
         Set<String> fourLetterWords,
         int loops,
         ZkLimits limits,
-        ZkRules rules,
+        ZkFeatureFlags rules,
         Map<String, String> settings) {
     /** The default of ZooKeeper's {@code jute.maxbuffer}. */
     public static final int FRAME_BYTES_MAX = 0xfffff;
@@ -86,11 +86,11 @@ public record ZkConfig(
                 fourLetterWords,
                 loops,
                 limits,
-                ZkRules.DEFAULT,
+                ZkFeatureFlags.DEFAULT,
                 settings);
     }
 
-    public ZkConfig withRules(ZkRules others) {
+    public ZkConfig withRules(ZkFeatureFlags others) {
         return new ZkConfig(
                 address,
                 port,

@@ -4,10 +4,10 @@ import io.latchkey.protocol.OpCode;
 import io.latchkey.server.common.BufferCharge;
 import io.latchkey.server.common.MemoryAccount;
 import io.latchkey.server.common.MemoryLedger;
-import io.latchkey.server.monitoring.ClientFigures;
+import io.latchkey.server.monitoring.ClientStats;
 import io.latchkey.server.zkadmin.FourLetterWords;
 import io.latchkey.zab.runtime.ZabServer.ServerState;
-import io.latchkey.zab.tree.NewBeginning;
+import io.latchkey.zab.tree.RestoreMarker;
 import io.latchkey.zab.tree.Session;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
@@ -56,7 +56,7 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
     private final int port;
     private final FrameParser frames;
     private final ReplyStream replies;
-    private final ConnectionFigures figures = new ConnectionFigures();
+    private final ConnectionStats figures = new ConnectionStats();
     final RequestProcessor processor;
 
     private State state = State.NEW;
@@ -77,7 +77,7 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
     private int stalledMs;
 
     /** @param certificate of the client; null if it has shown none */
-    ZkConnection(ZkLoop loop, Channel channel, String address, int port, @Nullable ShownCertificate certificate) {
+    ZkConnection(ZkLoop loop, Channel channel, String address, int port, @Nullable ClientCertificate certificate) {
         this.loop = loop;
         this.channel = channel;
         this.address = address;
@@ -113,11 +113,11 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
 
     /** Any thread. */
     ClientConnection snapshot() {
-        return figures.snapshot(addressAndPort(), SigningIn.nameOf(processor.caller()));
+        return figures.snapshot(addressAndPort(), ClientAuthenticator.nameOf(processor.caller()));
     }
 
     /** Any thread. */
-    ClientFigures figures() {
+    ClientStats figures() {
         return figures.figures(addressAndPort().substring(1), channel.config().isAutoRead());
     }
 
@@ -162,7 +162,7 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
                 // each call takes one frame
             }
             frames.settle();
-        } catch (MalformedRequest e) {
+        } catch (MalformedRequestException e) {
             loop.refuses("malformed", "Closing the connection of " + addressAndPort() + ": " + e.getMessage());
             close(e.getMessage());
         }
@@ -182,7 +182,7 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
             if (processor.order.isEmpty()) {
                 completeLargeRequests();
             }
-            receiving = loop.memory.tryAdmit(this, (long) RequestOrder.COPIES * incomplete);
+            receiving = loop.memory.tryAdmit(this, (long) RequestSequencer.COPIES * incomplete);
             hasLargeRequests |= receiving;
             if (!receiving) {
                 loop.memory.await(this);
@@ -190,7 +190,7 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
         } else if (!receiving && processor.order.memoryBytes() <= BufferCharge.SMALL_BYTES) {
             completeLargeRequests();
         }
-        long buffered = receiving ? (long) RequestOrder.COPIES * incomplete : 0;
+        long buffered = receiving ? (long) RequestSequencer.COPIES * incomplete : 0;
         requestCharge.resize(Math.max(buffered, frames.capacity()) + processor.order.memoryBytes());
         if (large && !receiving && requestCharge.bytes() > 0 && loop.memory.ledger.requests.isOverdrawn()) {
             closeForMemory(loop.memory.ledger.requests, "too many large requests are being received");
@@ -318,7 +318,7 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
             clientIsAhead(h);
             return;
         }
-        if (h.sessionId() != 0 && NewBeginning.endsSession(loop.view().tree(), h.lastZxidSeen())) {
+        if (h.sessionId() != 0 && RestoreMarker.endsSession(loop.view().tree(), h.lastZxidSeen())) {
             loop.refuses(
                     "lost",
                     "Expiring the session of " + addressAndPort() + ": it has seen zxid 0x"
@@ -349,7 +349,7 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
         if (h.sessionId() != 0 && h.password().length != ConnectFrame.PASSWORD_BYTES) {
             refused(h);
         } else {
-            new SessionOpening(this, loop, h).start();
+            new SessionEstablisher(this, loop, h).start();
         }
     }
 
@@ -625,7 +625,7 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
          * Points {@code reader} at the next frame, which stays valid until the next call of any method.
          *
          * @return false if no whole frame is there
-         * @throws MalformedRequest for a length that no frame has; nothing has been allocated for it
+         * @throws MalformedRequestException for a length that no frame has; nothing has been allocated for it
          */
         boolean next(JuteReader reader) {
             ByteBuf in = held;
@@ -634,7 +634,7 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
             }
             int length = in.getInt(in.readerIndex());
             if (length < 0 || length > frameBytesMax) {
-                throw new MalformedRequest(refusal(length));
+                throw new MalformedRequestException(refusal(length));
             }
             if (in.readableBytes() - Integer.BYTES < length) {
                 return false;

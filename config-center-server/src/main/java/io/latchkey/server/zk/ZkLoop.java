@@ -1,26 +1,26 @@
 package io.latchkey.server.zk;
 
-import io.latchkey.server.audit.AuditLog;
-import io.latchkey.server.audit.AuditedReads;
+import io.latchkey.server.audit.AuditEventRecorder;
+import io.latchkey.server.audit.ReadAuditor;
 import io.latchkey.server.common.MemoryAccount;
 import io.latchkey.server.common.MemoryBudget;
-import io.latchkey.server.common.QuietLog;
+import io.latchkey.server.common.RateLimitedLogger;
 import io.latchkey.server.common.WallClock;
-import io.latchkey.server.config.ClientValues;
-import io.latchkey.server.delivery.FeedHub;
-import io.latchkey.server.delivery.GrayReleases;
+import io.latchkey.server.config.ClientWriteValidator;
+import io.latchkey.server.delivery.GrayReleaseStore;
 import io.latchkey.server.delivery.SubscriptionCharge;
+import io.latchkey.server.delivery.SubscriptionDispatcher;
 import io.latchkey.server.monitoring.ServerReport;
-import io.latchkey.server.replica.LoopView;
-import io.latchkey.server.replica.LoopView.LoopObserver;
+import io.latchkey.server.replica.LocalTreeView;
+import io.latchkey.server.replica.LocalTreeView.LoopObserver;
 import io.latchkey.server.security.authn.PasswordChecker;
-import io.latchkey.server.security.authz.AccessRights;
-import io.latchkey.server.security.authz.AccessTree;
-import io.latchkey.server.security.authz.Proof;
-import io.latchkey.server.security.authz.Provenance;
-import io.latchkey.server.security.authz.Target;
-import io.latchkey.server.security.tls.PortTls;
-import io.latchkey.server.security.tls.TlsFault;
+import io.latchkey.server.security.authz.AccessPolicy;
+import io.latchkey.server.security.authz.AccessStore;
+import io.latchkey.server.security.authz.Authentication;
+import io.latchkey.server.security.authz.RequestAttribution;
+import io.latchkey.server.security.authz.Resource;
+import io.latchkey.server.security.tls.ServerTls;
+import io.latchkey.server.security.tls.TlsErrorFormatter;
 import io.latchkey.zab.runtime.ZabServer.Committed;
 import io.latchkey.zab.runtime.ZabServer.ServerState;
 import io.latchkey.zab.tree.Caller;
@@ -65,11 +65,11 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
     final ZkServer server;
     final WatchTable watches;
     final LoopMemory memory;
-    private final AccessTree access = new AccessTree();
+    private final AccessStore access = new AccessStore();
     final LockEntries lockEntries = new LockEntries();
-    final GrayReleases grayReleases = new GrayReleases();
+    final GrayReleaseStore grayReleases = new GrayReleaseStore();
     final NotedReads notedReads;
-    private @Nullable FeedHub feeds;
+    private @Nullable SubscriptionDispatcher feeds;
     final PacketCounters traffic = new PacketCounters();
     /** One frame is read or written after the other, so these serve all connections. */
     final JuteReader reader = new JuteReader();
@@ -96,13 +96,13 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
 
     private final List<ZkConnection> ended = new ArrayList<>();
     private final List<ZkConnection> touched = new ArrayList<>();
-    private final QuietLog quietLog = new QuietLog(ZkLoop.class);
+    private final RateLimitedLogger quietLog = new RateLimitedLogger(ZkLoop.class);
     private long ticks;
     private long departures;
-    private AccessRights rights = AccessRights.OPEN;
+    private AccessPolicy rights = AccessPolicy.OPEN;
     private DataTree rightsTree = DataTree.empty();
-    private AccessRights checkedRights = AccessRights.OPEN;
-    private @Nullable LoopView view;
+    private AccessPolicy checkedRights = AccessPolicy.OPEN;
+    private @Nullable LocalTreeView view;
 
     ZkLoop(ZkServer server) {
         this.server = server;
@@ -116,9 +116,10 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
 
     @Override
     public Future<?> start() {
-        LoopView v = LoopView.attach(context, server.engine);
+        LocalTreeView v = LocalTreeView.attach(context, server.engine);
         view = v;
-        feeds = new FeedHub(vertx, server.changes, v, new FeedHub.Host() {}); // see turnEnded
+        feeds = new SubscriptionDispatcher(
+                vertx, server.changes, v, new SubscriptionDispatcher.Host() {}); // see turnEnded
         v.addObserver(this);
         v.setEager(false);
         vertx.setPeriodic(sweepMs, id -> sweep());
@@ -139,8 +140,8 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
         return Future.succeededFuture();
     }
 
-    LoopView view() {
-        LoopView v = view;
+    LocalTreeView view() {
+        LocalTreeView v = view;
         if (v == null) {
             throw new IllegalStateException("the loop has not been started");
         }
@@ -148,7 +149,7 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
     }
 
     /** Users and roles, according to this loop's tree. Each read asks, and most see the same tree as the one before. */
-    AccessRights rights() {
+    AccessPolicy rights() {
         DataTree tree = view().tree();
         if (tree != rightsTree) {
             rights = access.of(tree);
@@ -158,7 +159,7 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
     }
 
     /** Those who follow the configuration. */
-    FeedHub feeds() {
+    SubscriptionDispatcher feeds() {
         return Objects.requireNonNull(feeds, "the loop has not been started");
     }
 
@@ -180,9 +181,9 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
         return context.executeBlocking(work, false);
     }
 
-    /** See {@link ClientValues#validate}. */
+    /** See {@link ClientWriteValidator#validate}. */
     Future<@Nullable String> validate(DataTree tree, Request request) {
-        return ClientValues.validate(vertx, tree, request);
+        return ClientWriteValidator.validate(vertx, tree, request);
     }
 
     void resetClients() {
@@ -202,7 +203,7 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
         }
     }
 
-    private void connectedByTls(NetSocket socket, PortTls tls) {
+    private void connectedByTls(NetSocket socket, ServerTls tls) {
         String address = admitted(socket, MemoryBudget.CLIENT_BYTES + MemoryBudget.TLS_BYTES);
         if (address == null) {
             return;
@@ -219,7 +220,7 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
                         refuses(
                                 "tls",
                                 "TLS handshake with the client at " + address + " failed: "
-                                        + TlsFault.text(
+                                        + TlsErrorFormatter.text(
                                                 failure,
                                                 server.config.port() == null
                                                         ? ""
@@ -256,7 +257,7 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
         return refusal == null ? address : null;
     }
 
-    private void begin(NetSocket socket, String address, @Nullable ShownCertificate certificate) {
+    private void begin(NetSocket socket, String address, @Nullable ClientCertificate certificate) {
         ChannelHandlerContext ctx = context(socket);
         ZkConnection connection = new ZkConnection(
                 this, ctx.channel(), address, socket.remoteAddress().port(), certificate);
@@ -488,7 +489,7 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
         giveTurns();
         tellTouched();
         endRevoked();
-        if (ticks % (AuditLog.FLUSH_MS / sweepMs) == 0) {
+        if (ticks % (AuditEventRecorder.FLUSH_MS / sweepMs) == 0) {
             noteTokens();
         }
     }
@@ -500,7 +501,7 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
             return;
         }
         for (ZkConnection connection : connections()) {
-            Proof proof = connection.isOpen() ? connection.processor.signIn.proof() : null;
+            Authentication proof = connection.isOpen() ? connection.processor.signIn.proof() : null;
             if (proof != null) {
                 used(proof);
             }
@@ -509,7 +510,7 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
     }
 
     /** Somebody is here by this proof. */
-    void used(Proof proof) {
+    void used(Authentication proof) {
         PasswordChecker signIns = server.signIn.passwords();
         if (signIns != null) {
             signIns.tokens().used(proof, WallClock.nowMs());
@@ -521,7 +522,7 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
      */
     private void endRevoked() {
         view().catchUp();
-        AccessRights now = rights();
+        AccessPolicy now = rights();
         if (now.isOpen() || now == checkedRights) {
             return;
         }
@@ -562,7 +563,7 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
     static final class NotedReads {
         private static final int TOLD_MAX = 10_000;
 
-        private final @Nullable AuditedReads reads;
+        private final @Nullable ReadAuditor reads;
         private final Set<Told> told = new HashSet<>();
         private long hour;
         private DataTree tree = DataTree.empty();
@@ -601,13 +602,13 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
             }
         }
 
-        private void note(AuditedReads all, String path, boolean allowed, Caller caller) {
+        private void note(ReadAuditor all, String path, boolean allowed, Caller caller) {
             if (hour != all.hour() || told.size() >= TOLD_MAX) {
                 told.clear();
                 hour = all.hour();
             }
             if (told.add(new Told(caller, path, allowed))) {
-                all.note(tree, Target.path(path), allowed, () -> Provenance.of(caller));
+                all.note(tree, Resource.path(path), allowed, () -> RequestAttribution.of(caller));
             }
         }
     }

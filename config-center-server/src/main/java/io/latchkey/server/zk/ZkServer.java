@@ -1,21 +1,21 @@
 package io.latchkey.server.zk;
 
 import io.latchkey.server.common.AcceptedConnections;
-import io.latchkey.server.common.Attention;
+import io.latchkey.server.common.ActiveAlerts;
 import io.latchkey.server.common.MemoryBudget;
 import io.latchkey.server.common.MemoryLedger;
 import io.latchkey.server.common.WallClock;
 import io.latchkey.server.common.WorkerPool;
-import io.latchkey.server.config.ChangeIndex;
+import io.latchkey.server.config.KeyChangeIndex;
 import io.latchkey.server.delivery.DeliveryTable;
-import io.latchkey.server.membership.EnsembleMembers;
-import io.latchkey.server.monitoring.ClientFigures;
+import io.latchkey.server.membership.ClusterMembers;
+import io.latchkey.server.monitoring.ClientStats;
 import io.latchkey.server.monitoring.ServerReport;
 import io.latchkey.server.monitoring.TraceMask;
 import io.latchkey.server.monitoring.WatchList;
-import io.latchkey.server.replica.LoopView;
+import io.latchkey.server.replica.LocalTreeView;
 import io.latchkey.server.replica.SessionIds;
-import io.latchkey.server.security.tls.PortTls;
+import io.latchkey.server.security.tls.ServerTls;
 import io.latchkey.server.zkadmin.FourLetterWords;
 import io.latchkey.zab.core.QuorumConfig;
 import io.latchkey.zab.runtime.EngineStatus;
@@ -64,20 +64,20 @@ public final class ZkServer {
     private final int sharedPort;
 
     final @Nullable TlsPort tls;
-    final SignInRule signIn;
+    final ClientAuthPolicy signIn;
     private final int sharedTlsPort;
     final Admission admission;
     final MemoryLedger memory;
     final FourLetterWords words;
-    final Reconfigurations reconfigurations;
+    final ReconfigHandler reconfigurations;
     final SessionIds ids;
     final Set<ZkConnection> connections = ConcurrentHashMap.newKeySet();
     private final AtomicLong refusals = new AtomicLong();
     private final AtomicLong sessionChanges = new AtomicLong();
-    private final Attention attention = new Attention();
+    private final ActiveAlerts attention = new ActiveAlerts();
     final TraceMask trace = new TraceMask();
     /** For clients that have missed changes of the configuration. */
-    final ChangeIndex changes = new ChangeIndex();
+    final KeyChangeIndex changes = new KeyChangeIndex();
 
     final DeliveryTable deliveries;
     final DigestLog digests = new DigestLog();
@@ -92,9 +92,9 @@ public final class ZkServer {
             Vertx vertx,
             ZkConfig config,
             @Nullable TlsPort tls,
-            SignInRule signIn,
+            ClientAuthPolicy signIn,
             ZabServer engine,
-            EnsembleMembers membership,
+            ClusterMembers membership,
             DeliveryTable deliveries,
             MemoryLedger memory) {
         this.memory = memory;
@@ -113,7 +113,7 @@ public final class ZkServer {
                 config.rules().newPerSecondMax(),
                 System::nanoTime);
         this.words = new FourLetterWords(words(config));
-        this.reconfigurations = new Reconfigurations(membership, config.rules().reconfig());
+        this.reconfigurations = new ReconfigHandler(membership, config.rules().reconfig());
         this.ids = new SessionIds(config.serverId());
     }
 
@@ -144,8 +144,9 @@ public final class ZkServer {
      * @param membership tells who belongs to the ensemble
      * @return completed when the port is open; fails when it can't be opened
      */
-    public static Future<ZkServer> start(Vertx vertx, ZkConfig config, ZabServer engine, EnsembleMembers membership) {
-        return start(vertx, config, null, SignInRule.NONE, engine, membership, new DeliveryTable(WallClock::nowMs));
+    public static Future<ZkServer> start(Vertx vertx, ZkConfig config, ZabServer engine, ClusterMembers membership) {
+        return start(
+                vertx, config, null, ClientAuthPolicy.NONE, engine, membership, new DeliveryTable(WallClock::nowMs));
     }
 
     /**
@@ -158,9 +159,9 @@ public final class ZkServer {
             Vertx vertx,
             ZkConfig config,
             @Nullable TlsPort tls,
-            SignInRule signIn,
+            ClientAuthPolicy signIn,
             ZabServer engine,
-            EnsembleMembers membership,
+            ClusterMembers membership,
             DeliveryTable deliveries) {
         return start(
                 vertx, config, tls, signIn, engine, membership, deliveries, new MemoryLedger(MemoryBudget.ofProcess()));
@@ -171,9 +172,9 @@ public final class ZkServer {
             Vertx vertx,
             ZkConfig config,
             @Nullable TlsPort tls,
-            SignInRule signIn,
+            ClientAuthPolicy signIn,
             ZabServer engine,
-            EnsembleMembers membership,
+            ClusterMembers membership,
             DeliveryTable deliveries,
             MemoryLedger memory) {
         ZkServer server = new ZkServer(vertx, config, tls, signIn, engine, membership, deliveries, memory);
@@ -195,7 +196,7 @@ public final class ZkServer {
     }
 
     /** Opens the ports, each if there is to be one, for one loop of those that share them. On that loop. */
-    Future<?> open(Handler<NetSocket> connected, BiConsumer<NetSocket, PortTls> connectedByTls) {
+    Future<?> open(Handler<NetSocket> connected, BiConsumer<NetSocket, ServerTls> connectedByTls) {
         Future<?> plain = config.port() == null
                 ? Future.succeededFuture()
                 : open(config.address(), sharedPort, connected).onSuccess(bound -> port = bound.actualPort());
@@ -248,7 +249,7 @@ public final class ZkServer {
     }
 
     /** What a person should look at. */
-    public Attention attention() {
+    public ActiveAlerts attention() {
         return attention;
     }
 
@@ -289,7 +290,7 @@ public final class ZkServer {
     }
 
     /** What this server can tell about itself, with the tree that {@code view} shows. */
-    public ServerReport report(LoopView view) {
+    public ServerReport report(LocalTreeView view) {
         return new PortReport(vertx, this, view, loops);
     }
 
@@ -426,10 +427,10 @@ public final class ZkServer {
     private static final class PortReport implements ServerReport {
         private final Vertx vertx;
         private final ZkServer server;
-        private final LoopView view;
+        private final LocalTreeView view;
         private final List<ZkLoop> loops;
 
-        PortReport(Vertx vertx, ZkServer server, LoopView view, List<ZkLoop> loops) {
+        PortReport(Vertx vertx, ZkServer server, LocalTreeView view, List<ZkLoop> loops) {
             this.vertx = vertx;
             this.server = server;
             this.view = view;
@@ -487,7 +488,7 @@ public final class ZkServer {
         }
 
         @Override
-        public List<ClientFigures> clients() {
+        public List<ClientStats> clients() {
             return server.connections.stream().map(ZkConnection::figures).toList();
         }
 

@@ -9,8 +9,8 @@ import io.latchkey.zab.core.Member;
 import io.latchkey.zab.core.Zxid;
 import io.latchkey.zab.runtime.ZabServer.ServerState;
 import io.latchkey.zab.tree.DataTree;
+import io.latchkey.zab.tree.HiddenDefaultNodes;
 import io.latchkey.zab.tree.Session;
-import io.latchkey.zab.tree.UnusedNodes;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -76,7 +76,7 @@ public final class AdminCommands {
             of("is_read_only", report -> now(new JsonObject().put("read_only", isReadOnly(report))), "isro"),
             of("last_snapshot", report -> now(lastSnapshot(report)), "lsnp"),
             of("leader", report -> now(leader(report)), "lead"),
-            always("monitor", report -> Monitor.of(report).map(JsonObject::new), "mntr"),
+            always("monitor", report -> MntrReport.of(report).map(JsonObject::new), "mntr"),
             of("observers", report -> now(observers(report)), "obsr"),
             of("ruok", report -> now(new JsonObject())),
             of("server_stats", report -> DirectorySizes.of(report).map(sizes -> server(report, sizes)), "srvr"),
@@ -308,7 +308,7 @@ public final class AdminCommands {
                 .put("read_only", isReadOnly(report))
                 .put("server_stats", stats)
                 .put("client_response", responses(figures.packets().answers()))
-                .put("node_count", report.tree().nodeCount() - UnusedNodes.count(report.tree()));
+                .put("node_count", report.tree().nodeCount() - HiddenDefaultNodes.count(report.tree()));
     }
 
     /** Before the first answer, all figures are -1, as with ZooKeeper. */

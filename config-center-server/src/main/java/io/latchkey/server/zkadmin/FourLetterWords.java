@@ -5,8 +5,8 @@ import io.latchkey.server.monitoring.ServerMode;
 import io.latchkey.server.monitoring.ServerReport;
 import io.latchkey.zab.runtime.EngineStatus.Measurements;
 import io.latchkey.zab.tree.DataTree;
+import io.latchkey.zab.tree.HiddenDefaultNodes;
 import io.latchkey.zab.tree.Session;
-import io.latchkey.zab.tree.UnusedNodes;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.io.InputStream;
@@ -123,7 +123,7 @@ public final class FourLetterWords {
         return switch (word) {
             case "srvr" -> now(server(report, false));
             case "stat" -> now(server(report, true));
-            case "mntr" -> Monitor.of(report).map(FourLetterWords::monitor);
+            case "mntr" -> MntrReport.of(report).map(FourLetterWords::monitor);
             case "conf" -> DirectorySizes.of(report).map(sizes -> settings(report, sizes));
             case "cons" -> now(clients(report));
             case "dirs" -> DirectorySizes.of(report).map(FourLetterWords::directories);
@@ -195,7 +195,7 @@ public final class FourLetterWords {
         line(out, "Zxid: 0x", Long.toHexString(tree.zxid()));
         String mode = new ServerMode(report).mode();
         line(out, "Mode: ", mode);
-        line(out, "Node count: ", tree.nodeCount() - UnusedNodes.count(tree));
+        line(out, "Node count: ", tree.nodeCount() - HiddenDefaultNodes.count(tree));
         if (mode.equals("leader")) {
             line(out, "Proposal sizes last/min/max: ", proposals(report.engine().proposalBytes()));
         }

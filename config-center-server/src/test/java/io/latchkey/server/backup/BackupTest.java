@@ -8,9 +8,9 @@ import io.latchkey.zab.core.Zxid;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.CreateMode;
 import io.latchkey.zab.tree.DataTree;
-import io.latchkey.zab.tree.NewBeginning;
 import io.latchkey.zab.tree.Preparer;
 import io.latchkey.zab.tree.Request;
+import io.latchkey.zab.tree.RestoreMarker;
 import io.latchkey.zab.tree.Submission;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -109,11 +109,12 @@ class BackupTest {
     @Test
     void every_server_gets_the_same_with_an_epoch_far_above() throws IOException {
         BackupRestore.Outcome one = restore("one", PLAIN);
-        assertThat(one.epoch()).isEqualTo(7 + NewBeginning.EPOCHS_AHEAD);
+        assertThat(one.epoch()).isEqualTo(7 + RestoreMarker.EPOCHS_AHEAD);
         assertThat(one.tokens()).isEqualTo(1);
         nowMs = 60_000;
         assertThat(restore("two", PLAIN)).isEqualTo(one);
-        List<DataSet> both = List.of(DataSet.read(dir.resolve("one"), null), DataSet.read(dir.resolve("two"), null));
+        List<OfflineServerData> both = List.of(
+                OfflineServerData.read(dir.resolve("one"), null), OfflineServerData.read(dir.resolve("two"), null));
         assertThat(both)
                 .extracting(data -> data.journal().epochs().acceptedEpoch() - one.epoch())
                 .as("a later time, so that the leader's zxids never come again")
@@ -145,8 +146,10 @@ class BackupTest {
         assertThat(data.resolve("damaged-1")).doesNotExist();
         BackupRestore.Outcome again = restore("data", new BackupRestore.Options(196_608L, true, false));
         assertThat(again.aside()).isEqualTo(data.resolve("damaged-1"));
-        assertThat(DataSet.read(data.resolve("damaged-1"), null).journal().last())
-                .isEqualTo(Zxid.of(7 + NewBeginning.EPOCHS_AHEAD, 1));
-        assertThat(DataSet.read(data, null).journal().last()).isEqualTo(Zxid.of(196_608, 1));
+        assertThat(OfflineServerData.read(data.resolve("damaged-1"), null)
+                        .journal()
+                        .last())
+                .isEqualTo(Zxid.of(7 + RestoreMarker.EPOCHS_AHEAD, 1));
+        assertThat(OfflineServerData.read(data, null).journal().last()).isEqualTo(Zxid.of(196_608, 1));
     }
 }

@@ -3,8 +3,8 @@ package io.latchkey.server.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.latchkey.server.config.ConfigRefusal.Why;
 import io.latchkey.server.config.ConfigWrite.Condition;
+import io.latchkey.server.config.ConfigWriteException.Why;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.CreateMode;
 import io.latchkey.zab.tree.Id;
@@ -58,13 +58,15 @@ class ConfigWriteTest {
 
     @Test
     void plans_that_nothing_overtakes_are_done() {
-        assertThat(done(new Edit(KEY, VALUE, Condition.ABSENT).plan(center()))).isTrue();
-        assertThat(done(new Edit(KEY, OTHER, Condition.version(1)).plan(center())))
+        assertThat(done(new KeyWrite(KEY, VALUE, Condition.ABSENT).plan(center())))
                 .isTrue();
-        assertThat(done(new Edit(KEY, VALUE, Condition.PRESENT).plan(center()))).isTrue();
+        assertThat(done(new KeyWrite(KEY, OTHER, Condition.version(1)).plan(center())))
+                .isTrue();
+        assertThat(done(new KeyWrite(KEY, VALUE, Condition.PRESENT).plan(center())))
+                .isTrue();
         assertThat(done(new ConfigWrite.Rollback(KEY, 2, Condition.version(3)).plan(center())))
                 .isTrue();
-        assertThat(done(new Edit(KEY, null, Condition.version(4)).plan(center())))
+        assertThat(done(new KeyWrite(KEY, null, Condition.version(4)).plan(center())))
                 .isTrue();
         assertThat(center().version(KEY)).isEqualTo(5);
         assertThat(done(new ConfigWrite.DeleteNamespace("app").plan(center()))).isTrue();
@@ -74,35 +76,35 @@ class ConfigWriteTest {
     @Test
     void a_write_on_a_version_fails_once_there_is_another() {
         key();
-        ConfigWrite put = new Edit(KEY, VALUE, Condition.version(1));
+        ConfigWrite put = new KeyWrite(KEY, VALUE, Condition.version(1));
         assertThat(overtaken(put, l -> l.setData(KEY.path(), "y"))).isFalse();
     }
 
     @Test
     void a_key_made_again_in_the_same_znode_version_is_another() {
         key();
-        ConfigWrite put = new Edit(KEY, VALUE, Condition.version(1));
+        ConfigWrite put = new KeyWrite(KEY, VALUE, Condition.version(1));
         assertThat(overtaken(put, l -> {
                     l.delete(KEY.path());
                     l.create(KEY.path());
                 }))
                 .isFalse();
-        assertThat(overtaken(new Edit(KEY, VALUE, Condition.PRESENT), l -> l.delete(KEY.path())))
+        assertThat(overtaken(new KeyWrite(KEY, VALUE, Condition.PRESENT), l -> l.delete(KEY.path())))
                 .isFalse();
     }
 
     @Test
     void a_delete_takes_only_what_it_was_planned_on() {
         key();
-        assertThat(overtaken(new Edit(KEY, null, Condition.version(1)), l -> l.setData(KEY.path(), "y")))
+        assertThat(overtaken(new KeyWrite(KEY, null, Condition.version(1)), l -> l.setData(KEY.path(), "y")))
                 .isFalse();
-        assertThat(overtaken(new Edit(KEY, null, Condition.NONE), l -> l.create(KEY.path() + "/below")))
+        assertThat(overtaken(new KeyWrite(KEY, null, Condition.NONE), l -> l.create(KEY.path() + "/below")))
                 .isFalse();
     }
 
     @Test
     void a_key_that_must_be_new_is_not_made_twice() {
-        ConfigWrite put = new Edit(KEY, VALUE, Condition.ABSENT);
+        ConfigWrite put = new KeyWrite(KEY, VALUE, Condition.ABSENT);
         assertThat(overtaken(put, l -> key())).isFalse();
         leader.delete(KEY.path());
         assertThat(overtaken(put, l -> l.create(KEY.path()))).isFalse();
@@ -112,7 +114,7 @@ class ConfigWriteTest {
     void a_folder_that_got_a_value_is_no_new_key() {
         folder("/config/app/dir");
         ConfigKey dir = new ConfigKey("app", "dir");
-        ConfigWrite put = new Edit(dir, VALUE, Condition.ABSENT);
+        ConfigWrite put = new KeyWrite(dir, VALUE, Condition.ABSENT);
         assertThat(overtaken(put, l -> l.setData(dir.path(), "x"))).isFalse();
         // and once it has a history
         leader.submit(new Request.SetData(dir.path(), null, -1));
@@ -124,14 +126,16 @@ class ConfigWriteTest {
                     l.create(dir.path());
                 }))
                 .isFalse();
-        assertThat(done(new Edit(dir, VALUE, Condition.PRESENT).plan(center()))).isTrue();
+        assertThat(done(new KeyWrite(dir, VALUE, Condition.PRESENT).plan(center())))
+                .isTrue();
     }
 
     @Test
     void proving_that_a_folder_has_no_history_leaves_none_behind() {
         folder("/config/app/dir");
         ConfigKey dir = new ConfigKey("app", "dir");
-        assertThat(done(new Edit(dir, VALUE, Condition.ABSENT).plan(center()))).isTrue();
+        assertThat(done(new KeyWrite(dir, VALUE, Condition.ABSENT).plan(center())))
+                .isTrue();
         assertThat(center().history(dir)).hasSize(1);
         assertThat(center().version(dir)).isEqualTo(1);
     }
@@ -143,7 +147,7 @@ class ConfigWriteTest {
                 .isFalse();
         assertThatThrownBy(() -> new ConfigWrite.DeleteNamespace("app").plan(center()))
                 .isInstanceOfSatisfying(
-                        ConfigRefusal.class, e -> assertThat(e.why()).isEqualTo(Why.NAMESPACE_NOT_EMPTY));
+                        ConfigWriteException.class, e -> assertThat(e.why()).isEqualTo(Why.NAMESPACE_NOT_EMPTY));
     }
 
     @Test
@@ -151,7 +155,8 @@ class ConfigWriteTest {
         List<Acl> acl = List.of(new Acl(Acl.READ, Id.ANYONE));
         leader.submit(Submission.ofServer(new Request.Create("/config/closed", null, acl, CreateMode.PERSISTENT)));
         ConfigKey key = new ConfigKey("closed", "a/b");
-        assertThat(done(new Edit(key, VALUE, Condition.NONE).plan(center()))).isTrue();
+        assertThat(done(new KeyWrite(key, VALUE, Condition.NONE).plan(center())))
+                .isTrue();
         assertThat(leader.tree().node(key.path()).acl()).isEqualTo(acl);
     }
 }

@@ -40,10 +40,10 @@ class DraftWriteTest {
         }
         leader.submit(Submission.ofServer(new Request.Multi(most)));
         assertThatThrownBy(() -> save("one more", 1))
-                .isInstanceOf(ConfigRefusal.class)
+                .isInstanceOf(ConfigWriteException.class)
                 .hasMessageContaining("more than 1000 drafts");
         save("first", 1_000);
-        assertThatThrownBy(() -> save("first", (int) DraftWrite.BYTES_MAX)).isInstanceOf(ConfigRefusal.class);
+        assertThatThrownBy(() -> save("first", (int) DraftWrite.BYTES_MAX)).isInstanceOf(ConfigWriteException.class);
     }
 
     @Test
@@ -52,7 +52,7 @@ class DraftWriteTest {
         save("key", 1);
         byte[] stored =
                 ("{\"v\":1,\"by\":\"ben\",\"draft\":\"" + draft("key").id() + "\"}").getBytes(StandardCharsets.UTF_8);
-        String path = Drafts.approvalPath(new ConfigKey("app", "key"));
+        String path = DraftStore.approvalPath(new ConfigKey("app", "key"));
         leader.submit(Submission.ofServer(new Request.Create(path, stored, Acl.OPEN, CreateMode.PERSISTENT)));
         assertThat(draft("key").approvers()).containsExactly("ben");
         save("key", 2);
@@ -60,6 +60,6 @@ class DraftWriteTest {
     }
 
     private Draft draft(String key) {
-        return Objects.requireNonNull(new Drafts(leader.tree(), "app").get(new ConfigKey("app", key)));
+        return Objects.requireNonNull(new DraftStore(leader.tree(), "app").get(new ConfigKey("app", key)));
     }
 }

@@ -32,8 +32,8 @@ class ReleaseRuleTest {
         return new Request.Create("/config/app/" + key, Leader.bytes(value), Acl.OPEN, CreateMode.PERSISTENT);
     }
 
-    private Releases releases(String namespace) {
-        return Releases.of(leader.tree(), namespace);
+    private ReleaseStore releases(String namespace) {
+        return ReleaseStore.of(leader.tree(), namespace);
     }
 
     /** Each as its number and kind, and the changed keys with their versions. */
@@ -147,8 +147,8 @@ class ReleaseRuleTest {
     @Test
     void who_goes_back_must_know_the_present() {
         leader.create("/config/app/a");
-        ReleaseMark stale = new ReleaseMark(Release.Kind.ROLLBACK, 1, 0, false);
-        ReleaseMark right = new ReleaseMark(Release.Kind.ROLLBACK, 1, 1, false);
+        ReleaseMetadata stale = new ReleaseMetadata(Release.Kind.ROLLBACK, 1, 0, false);
+        ReleaseMetadata right = new ReleaseMetadata(Release.Kind.ROLLBACK, 1, 1, false);
         Request change = new Request.SetData("/config/app/a", Leader.bytes("y"), -1);
         assertThat(leader.submit(new Submission(0, 0, stale.on(Caller.SERVER), null, change))
                         .error())

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.protocol.ErrorCode;
-import io.latchkey.protocol.HistoryName;
+import io.latchkey.protocol.HistoryKeyEncoder;
 import io.latchkey.server.config.Revision.Kind;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.Caller;
@@ -113,7 +113,7 @@ class RevisionRuleTest {
                 new Request.Create("/config/app/pool", new byte[0], Acl.OPEN, CreateMode.PERSISTENT)));
         Revision newest = center().newest(POOL);
         assertThat(newest.author()).isEqualTo("n" + "\ud83d\ude00".repeat(99));
-        assertThat(newest.comment()).hasSize(Authorship.COMMENT_MAX);
+        assertThat(newest.comment()).hasSize(ChangeAttribution.COMMENT_MAX);
     }
 
     @Test
@@ -259,9 +259,9 @@ class RevisionRuleTest {
     @ParameterizedTest
     @ValueSource(strings = {"a", "a/b", "a:b", "a:/b", "a/:b", "~", "~~", "~:", "~/a", "~#", "中/文", "...", "a~b:c/d"})
     void every_key_has_a_place_of_its_own_in_the_history(String key) {
-        String name = HistoryName.of(key);
+        String name = HistoryKeyEncoder.of(key);
         assertThat(name).doesNotContain("/");
-        assertThat(HistoryName.keyOf(name)).isEqualTo(key);
+        assertThat(HistoryKeyEncoder.keyOf(name)).isEqualTo(key);
     }
 
     @ParameterizedTest
@@ -272,7 +272,7 @@ class RevisionRuleTest {
         leader.submit(new Request.Create("/config/n", null, Acl.OPEN, CreateMode.PERSISTENT));
         leader.create("/config/n/" + key);
         assertThat(center().history(new ConfigKey("n", key))).hasSize(1);
-        assertThat(HistoryName.keyOf(HistoryName.of(key))).isNull();
+        assertThat(HistoryKeyEncoder.keyOf(HistoryKeyEncoder.of(key))).isNull();
     }
 
     /** Whatever clients do, the newest value is the newest revision's, and versions have no gap. */

@@ -9,10 +9,10 @@ import io.latchkey.zab.runtime.ZabServer.Committed;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.CreateMode;
 import io.latchkey.zab.tree.DataTree;
-import io.latchkey.zab.tree.NewBeginning;
 import io.latchkey.zab.tree.Preparer;
 import io.latchkey.zab.tree.Request;
-import io.latchkey.zab.tree.Restoration;
+import io.latchkey.zab.tree.RestoreMarker;
+import io.latchkey.zab.tree.RestoredTreeFactory;
 import io.latchkey.zab.tree.Submission;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -75,11 +75,11 @@ final class ChangeLog {
     /** The servers stop, get the tree as it was at any time, and start again. */
     void restore(Random random, boolean inSilence) {
         int saved = 1 + random.nextInt(size());
-        long epoch = Zxid.epoch(tree(saved).zxid()) + (inSilence ? 1 : NewBeginning.EPOCHS_AHEAD);
-        DataTree restored = new Restoration(List.of()).of(tree(saved), Zxid.of(epoch, 1), List.of());
-        Request.SetData first = (Request.SetData) Objects.requireNonNull(NewBeginning.firstRequest(restored));
+        long epoch = Zxid.epoch(tree(saved).zxid()) + (inSilence ? 1 : RestoreMarker.EPOCHS_AHEAD);
+        DataTree restored = new RestoredTreeFactory(List.of()).of(tree(saved), Zxid.of(epoch, 1), List.of());
+        Request.SetData first = (Request.SetData) Objects.requireNonNull(RestoreMarker.firstRequest(restored));
         committed.subList(saved, size()).clear();
-        long next = NewBeginning.epoch(epoch, ++restores * RESTORE_MS) + 1;
+        long next = RestoreMarker.epoch(epoch, ++restores * RESTORE_MS) + 1;
         commit(restored, Zxid.of(next, 1), inSilence ? new Request.Delete(first.path(), Request.ANY_VERSION) : first);
     }
 

@@ -2,13 +2,13 @@ package io.latchkey.server.delivery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.latchkey.protocol.DeliveryNote;
+import io.latchkey.protocol.DeliveryRemark;
+import io.latchkey.server.delivery.DeliveryAck.Presence;
+import io.latchkey.server.delivery.DeliveryAck.Refusal;
 import io.latchkey.server.delivery.DeliveryReport.Change;
 import io.latchkey.server.delivery.DeliveryReport.State;
 import io.latchkey.server.delivery.DeliveryReport.Wanted;
 import io.latchkey.server.delivery.DeliveryTable.Known;
-import io.latchkey.server.delivery.Receipt.Presence;
-import io.latchkey.server.delivery.Receipt.Refusal;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
@@ -25,7 +25,7 @@ class DeliveryReportTest {
      */
     private static final Wanted WANTED = new Wanted() {
         @Override
-        public Change lastFor(FollowingClient who) {
+        public Change lastFor(ConfigSubscriber who) {
             return who.prefix().equals("db") || who.prefix().isEmpty() ? new Change(CHANGED, CHANGED_MS) : Change.NONE;
         }
 
@@ -38,7 +38,7 @@ class DeliveryReportTest {
         }
 
         @Override
-        public Map<String, Integer> gray(FollowingClient who) {
+        public Map<String, Integer> gray(ConfigSubscriber who) {
             return who.client() == 7 ? Map.of("db/url", 2) : Map.of();
         }
 
@@ -50,11 +50,11 @@ class DeliveryReportTest {
     };
 
     private static Known client(int id, String prefix, Presence presence, long zxid, Refusal... refused) {
-        return new Known(who(id, prefix, "i" + id), new Receipt(presence, 1, zxid, 0, List.of(refused)), 0);
+        return new Known(who(id, prefix, "i" + id), new DeliveryAck(presence, 1, zxid, 0, List.of(refused)), 0);
     }
 
-    private static FollowingClient who(int id, String prefix, String instance) {
-        return new FollowingClient(id, 0, "shop", prefix, "app", instance, "10.0.0.1", Map.of());
+    private static ConfigSubscriber who(int id, String prefix, String instance) {
+        return new ConfigSubscriber(id, 0, "shop", prefix, "app", instance, "10.0.0.1", Map.of());
     }
 
     private static DeliveryReport.Client only(Known known) {
@@ -102,20 +102,20 @@ class DeliveryReportTest {
                 .isEqualTo(State.REFUSED);
     }
 
-    private static Refusal note(DeliveryNote kind, int version) {
-        return new Refusal("db/url", DeliveryNote.mask(version), kind.encode("bean 'pool'"));
+    private static Refusal note(DeliveryRemark kind, int version) {
+        return new Refusal("db/url", DeliveryRemark.mask(version), kind.encode("bean 'pool'"));
     }
 
     @Test
     void an_unconfirmed_note_applies_to_its_version_and_ranks_below_every_failure() {
-        Refusal note = note(DeliveryNote.UNCONFIRMED, 3);
+        Refusal note = note(DeliveryRemark.UNCONFIRMED, 3);
         Known known = client(1, "db", Presence.CONNECTED, CHANGED, note);
         assertThat(of(known)).isEqualTo(State.UNCONFIRMED);
         assertThat(only(known).unconfirmed()).containsExactly(new Refusal("db/url", 3, "bean 'pool'"));
         assertThat(only(known).refused()).isEmpty();
-        assertThat(of(client(1, "db", Presence.CONNECTED, CHANGED, note(DeliveryNote.UNCONFIRMED, Refusal.GONE))))
+        assertThat(of(client(1, "db", Presence.CONNECTED, CHANGED, note(DeliveryRemark.UNCONFIRMED, Refusal.GONE))))
                 .isEqualTo(State.UNCONFIRMED);
-        assertThat(of(client(1, "db", Presence.CONNECTED, CHANGED, note(DeliveryNote.UNCONFIRMED, 2))))
+        assertThat(of(client(1, "db", Presence.CONNECTED, CHANGED, note(DeliveryRemark.UNCONFIRMED, 2))))
                 .isEqualTo(State.APPLIED);
         assertThat(of(client(7, "db", Presence.CONNECTED, CHANGED, note))).isEqualTo(State.GRAY);
         assertThat(of(client(1, "db", Presence.CONNECTED, CHANGED, new Refusal("db/url", 3, "unconfirmed: x"))))
@@ -125,7 +125,7 @@ class DeliveryReportTest {
 
     @Test
     void an_unread_note_leaves_the_change_applied() {
-        Known known = client(1, "db", Presence.CONNECTED, CHANGED, note(DeliveryNote.UNREAD, 3));
+        Known known = client(1, "db", Presence.CONNECTED, CHANGED, note(DeliveryRemark.UNREAD, 3));
         assertThat(of(known)).isEqualTo(State.APPLIED);
         assertThat(only(known).unread()).hasSize(1);
     }
@@ -133,7 +133,7 @@ class DeliveryReportTest {
     @Test
     void a_server_without_notes_never_matches_one_to_a_version() {
         for (int version : new int[] {1, 3, Refusal.GONE, Refusal.versionByGray(2)}) {
-            assertThat(note(DeliveryNote.UNCONFIRMED, version).isOf(version)).isFalse();
+            assertThat(note(DeliveryRemark.UNCONFIRMED, version).isOf(version)).isFalse();
         }
     }
 
@@ -170,7 +170,7 @@ class DeliveryReportTest {
     void since_tells_when_it_got_the_value() {
         AtomicLong now = new AtomicLong(1_000);
         DeliveryTable table = new DeliveryTable(now::get);
-        FollowingClient who = who(1, "db", "a");
+        ConfigSubscriber who = who(1, "db", "a");
         table.joined(who, 1);
         table.taken(who, 50, 10, List.of());
         now.set(CHANGED_MS + 30);
@@ -187,14 +187,14 @@ class DeliveryReportTest {
     void a_successor_ends_what_its_predecessor_has_left() {
         AtomicLong now = new AtomicLong();
         DeliveryTable table = new DeliveryTable(now::incrementAndGet);
-        FollowingClient killed = who(1, "db", "shop-1");
-        FollowingClient other = who(2, "db", "shop-2");
+        ConfigSubscriber killed = who(1, "db", "shop-1");
+        ConfigSubscriber other = who(2, "db", "shop-2");
         table.joined(killed, 1);
         table.joined(other, 2);
         table.gone(killed, false);
         table.gone(other, false);
         assertThat(table.of("shop")).hasSize(2);
-        FollowingClient successor = who(3, "db", "shop-1");
+        ConfigSubscriber successor = who(3, "db", "shop-1");
         table.joined(successor, 3);
         table.gone(successor, false);
         assertThat(table.of("shop")).as("of two that were lost, the last").hasSize(2);
@@ -211,8 +211,8 @@ class DeliveryReportTest {
     void who_has_left_is_not_shown_again_by_a_server_that_had_lost_him() {
         AtomicLong now = new AtomicLong(1_000);
         DeliveryTable table = new DeliveryTable(now::get);
-        FollowingClient who = who(1, "db", "a");
-        table.heard(2, who, new Receipt(Presence.LOST, now.get(), CHANGED, 0, List.of()));
+        ConfigSubscriber who = who(1, "db", "a");
+        table.heard(2, who, new DeliveryAck(Presence.LOST, now.get(), CHANGED, 0, List.of()));
         now.addAndGet(5);
         table.joined(who, 1);
         table.gone(who, true);
@@ -226,7 +226,7 @@ class DeliveryReportTest {
     @Test
     void who_is_told_other_values_has_nothing_until_he_says_so() {
         DeliveryTable table = new DeliveryTable(() -> 1_000);
-        FollowingClient who = who(1, "db", "a");
+        ConfigSubscriber who = who(1, "db", "a");
         table.joined(who, 1);
         table.taken(who, CHANGED, 10, List.of());
         table.owes(who);

@@ -3,8 +3,8 @@ package io.latchkey.server.delivery;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.latchkey.server.delivery.DeliveryAck.Presence;
 import io.latchkey.server.delivery.DeliveryTable.Known;
-import io.latchkey.server.delivery.Receipt.Presence;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,14 +36,14 @@ class DeliveryScheduleTest {
     }
 
     /** A client as it is, whatever servers know of it. @param server 0 if it is nowhere */
-    private record Truth(int server, FollowingClient who, Presence presence, long zxid) {}
+    private record Truth(int server, ConfigSubscriber who, Presence presence, long zxid) {}
 
     /** Three servers and what happens to them. */
     private static final class Simulated {
         private final Random random;
         private final Mistake mistake;
         private final Map<Integer, DeliveryTable> tables = new HashMap<>();
-        private final Map<Integer, DeliveryExchange> exchanges = new HashMap<>();
+        private final Map<Integer, DeliveryGossip> exchanges = new HashMap<>();
         private final Map<List<Integer>, Long> links = new HashMap<>();
         private final Map<Integer, Truth> clients = new TreeMap<>();
         private long now = 1_000;
@@ -56,7 +56,7 @@ class DeliveryScheduleTest {
             for (int server = 1; server <= SERVERS; server++) {
                 DeliveryTable table = new DeliveryTable(() -> now);
                 tables.put(server, table);
-                exchanges.put(server, new DeliveryExchange(table));
+                exchanges.put(server, new DeliveryGossip(table));
             }
         }
 
@@ -82,8 +82,8 @@ class DeliveryScheduleTest {
         /** A client that is elsewhere moves: its old server notices that later, or never before it is asked. */
         private void come(int client, int server) {
             Truth before = clients.get(client);
-            FollowingClient who =
-                    new FollowingClient(client, 1, "shop", "", "app", "i" + client, "10.0.0." + made++, Map.of());
+            ConfigSubscriber who =
+                    new ConfigSubscriber(client, 1, "shop", "", "app", "i" + client, "10.0.0." + made++, Map.of());
             tables.get(server).joined(who, made);
             clients.put(client, new Truth(server, who, Presence.CONNECTED, 0));
             if (before != null && before.server() != 0 && before.server() != server) {

@@ -1,8 +1,8 @@
 package io.latchkey.server.delivery;
 
-import io.latchkey.server.config.ChangeIndex;
 import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.KeyChange;
+import io.latchkey.server.config.KeyChangeIndex;
 import io.latchkey.zab.core.Phase;
 import io.latchkey.zab.core.Role;
 import io.latchkey.zab.runtime.ZabServer.Committed;
@@ -21,9 +21,9 @@ final class SimulatedServer {
     private static final ServerState LOOKING = ServerState.isolated(1, 1);
 
     private final ChangeLog log;
-    private final FeedMistake mistake;
+    private final SubscriptionMutation mistake;
     private final Source source = new Source();
-    private final FeedHub hub = new FeedHub(source, new NoHost());
+    private final SubscriptionDispatcher hub = new SubscriptionDispatcher(source, new NoHost());
     private final List<Runnable> working = new ArrayList<>();
     private final List<Sync> syncs = new ArrayList<>();
     private int position;
@@ -31,13 +31,13 @@ final class SimulatedServer {
 
     private record Sync(int position, Promise<DataTree> done) {}
 
-    SimulatedServer(ChangeLog log, FeedMistake mistake) {
+    SimulatedServer(ChangeLog log, SubscriptionMutation mistake) {
         this.log = log;
         this.mistake = mistake;
         position = log.size();
     }
 
-    FeedHub hub() {
+    SubscriptionDispatcher hub() {
         return hub;
     }
 
@@ -58,7 +58,7 @@ final class SimulatedServer {
         while (position < end) {
             Committed next = log.get(position);
             hub.beforeReply(next);
-            if (mistake == FeedMistake.PLAYED_TWICE && next.zxid() % 16 == 0) {
+            if (mistake == SubscriptionMutation.PLAYED_TWICE && next.zxid() % 16 == 0) {
                 hub.beforeReply(next);
             }
             position++;
@@ -78,7 +78,7 @@ final class SimulatedServer {
             return;
         }
         serving = false;
-        if (mistake != FeedMistake.LOSS_NOT_TOLD) {
+        if (mistake != SubscriptionMutation.LOSS_NOT_TOLD) {
             hub.onLost();
         }
         List<Sync> unanswered = List.copyOf(syncs);
@@ -110,7 +110,7 @@ final class SimulatedServer {
         now.forEach(Runnable::run);
     }
 
-    private static final class NoHost implements FeedHub.Host {
+    private static final class NoHost implements SubscriptionDispatcher.Host {
         @Override
         public void need() {
             // plays each transaction anyhow
@@ -127,8 +127,8 @@ final class SimulatedServer {
         }
     }
 
-    private final class Source implements FeedHub.FeedSource {
-        private final ChangeIndex history = new ChangeIndex();
+    private final class Source implements SubscriptionDispatcher.FeedSource {
+        private final KeyChangeIndex history = new KeyChangeIndex();
 
         @Override
         public DataTree tree() {
@@ -149,7 +149,7 @@ final class SimulatedServer {
         public Future<DataTree> sync() {
             if (!serving) {
                 return Future.failedFuture("the server does not serve");
-            } else if (mistake == FeedMistake.SYNCED_ALONE) {
+            } else if (mistake == SubscriptionMutation.SYNCED_ALONE) {
                 return Future.succeededFuture(tree());
             }
             Promise<DataTree> done = Promise.promise();
@@ -161,9 +161,9 @@ final class SimulatedServer {
         public Future<Optional<List<KeyChange>>> missed(DataTree tree, String namespace, long told, int max) {
             Promise<Optional<List<KeyChange>>> done = Promise.promise();
             working.add(() -> {
-                DataTree read = mistake == FeedMistake.HISTORY_TOO_NEW ? tree() : tree;
+                DataTree read = mistake == SubscriptionMutation.HISTORY_TOO_NEW ? tree() : tree;
                 Optional<List<KeyChange>> missed = history.after(new ConfigTree(read), namespace, told, max);
-                boolean loses = mistake == FeedMistake.HISTORY_INCOMPLETE;
+                boolean loses = mistake == SubscriptionMutation.HISTORY_INCOMPLETE;
                 done.complete(loses ? missed.map(all -> all.subList(Math.min(1, all.size()), all.size())) : missed);
             });
             return done.future();

@@ -1,10 +1,10 @@
 package io.latchkey.server.http;
 
-import static io.latchkey.server.http.Served.json;
+import static io.latchkey.server.http.HttpTestServer.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.server.http.support.Endpoint;
-import io.latchkey.server.http.support.Need;
+import io.latchkey.server.http.support.RequiredPermission;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Each request says who sends it, and gets what its sender may have. */
-class AccessTest extends WithUsers {
+class AccessTest extends AuthenticatedServerTestBase {
     /** Every operation there is, with its address filled in. */
     private HttpResponse<String> call(Endpoint endpoint, String who) {
         String path = endpoint.template()
@@ -36,12 +36,13 @@ class AccessTest extends WithUsers {
     @Tag("access-48")
     void who_has_no_right_gets_nothing_by_any_operation() {
         String nobody = somebody("zoe");
-        for (Endpoint endpoint : Operations.ALL) {
+        for (Endpoint endpoint : ApiOperations.ALL) {
             HttpResponse<String> answer = call(endpoint, nobody);
             assertThat(answer.body())
                     .as(endpoint.method() + " " + endpoint.template())
                     .doesNotContain("secret-url", "billing", "pbkdf2", "\"17\"", "\"orders\"");
-            if (endpoint.need().kind() == Need.Kind.ALL || endpoint.need().kind() == Need.Kind.SOME) {
+            if (endpoint.need().kind() == RequiredPermission.Kind.ALL
+                    || endpoint.need().kind() == RequiredPermission.Kind.SOME) {
                 assertThat(answer.statusCode()).as(endpoint.template()).isEqualTo(403);
             }
         }
@@ -50,8 +51,8 @@ class AccessTest extends WithUsers {
     @Test
     @Tag("access-10")
     void who_does_not_say_who_he_is_is_asked_to_sign_in() {
-        for (Endpoint endpoint : Operations.ALL) {
-            if (endpoint.need().kind() != Need.Kind.NOTHING) {
+        for (Endpoint endpoint : ApiOperations.ALL) {
+            if (endpoint.need().kind() != RequiredPermission.Kind.NOTHING) {
                 HttpResponse<String> answer = call(endpoint, "");
                 assertThat(answer.statusCode())
                         .as(endpoint.method() + " " + endpoint.template())

@@ -1,13 +1,13 @@
 package io.latchkey.server.http;
 
-import static io.latchkey.server.http.Served.json;
+import static io.latchkey.server.http.HttpTestServer.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.spi.ILoggingEvent;
-import io.latchkey.client.testing.LogOfClass;
-import io.latchkey.server.http.support.AccessCheck;
+import io.latchkey.client.testing.LogCapture;
 import io.latchkey.server.http.support.AdminKey;
+import io.latchkey.server.http.support.AuthorizationHandler;
 import io.latchkey.server.http.support.Endpoint;
 import io.latchkey.server.http.support.HttpConfig;
 import io.latchkey.server.settings.Settings;
@@ -31,15 +31,15 @@ import org.junit.jupiter.api.Test;
 class AdminKeyTest {
     private static final String KEY = "sesame, open the door";
 
-    private static Served server;
+    private static HttpTestServer server;
 
     @BeforeAll
     static void start() {
         server = served();
     }
 
-    private static Served served() {
-        return new Served(Map.of(Settings.HTTP_ADMIN_KEY, KEY));
+    private static HttpTestServer served() {
+        return new HttpTestServer(Map.of(Settings.HTTP_ADMIN_KEY, KEY));
     }
 
     @AfterAll
@@ -48,7 +48,7 @@ class AdminKeyTest {
     }
 
     private static List<Endpoint> administrative() {
-        return Operations.ALL.stream().filter(Endpoint::administrative).toList();
+        return ApiOperations.ALL.stream().filter(Endpoint::administrative).toList();
     }
 
     /** Nothing that could be done: the body is empty, and server 9 is no member. */
@@ -135,9 +135,9 @@ class AdminKeyTest {
     @Test
     @Tag("access-53")
     void a_wrong_key_is_logged_without_the_key() {
-        LogOfClass log = new LogOfClass(AccessCheck.class);
+        LogCapture log = new LogCapture(AuthorizationHandler.class);
         try (log;
-                Served fresh = served()) {
+                HttpTestServer fresh = served()) {
             for (int i = 0; i < 20; i++) {
                 fresh.post("/api/v1/cluster/leader", new JsonObject(), "Authorization", "Bearer sesame");
             }
@@ -178,7 +178,7 @@ class AdminKeyTest {
     void everything_else_does_without() {
         server.namespace("open");
         server.publish("open", "key", "value");
-        for (Endpoint endpoint : Operations.ALL) {
+        for (Endpoint endpoint : ApiOperations.ALL) {
             boolean secret = endpoint.template().startsWith("/api/v1/access/")
                     || endpoint.template().equals("/api/v1/cluster/backup");
             if (endpoint.method().equals(HttpMethod.GET) && !secret) {

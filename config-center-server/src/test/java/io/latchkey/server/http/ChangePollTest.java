@@ -12,11 +12,11 @@ import org.junit.jupiter.api.Test;
 
 /** A client without event streams asks for the next change, and misses none. */
 class ChangePollTest {
-    private static Served server;
+    private static HttpTestServer server;
 
     @BeforeAll
     static void start() {
-        server = new Served();
+        server = new HttpTestServer();
     }
 
     @AfterAll
@@ -27,7 +27,7 @@ class ChangePollTest {
     private static JsonObject ask(String namespace, String query) {
         HttpResponse<String> answer = server.get("/api/v1/namespaces/" + namespace + "/changes" + query);
         assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
-        return Served.json(answer);
+        return HttpTestServer.json(answer);
     }
 
     @Test

@@ -1,10 +1,10 @@
 package io.latchkey.server.http;
 
-import static io.latchkey.server.http.Served.bytes;
-import static io.latchkey.server.http.Served.json;
+import static io.latchkey.server.http.HttpTestServer.bytes;
+import static io.latchkey.server.http.HttpTestServer.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.latchkey.server.Nodes;
+import io.latchkey.server.EmbeddedNodes;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.Caller;
 import io.latchkey.zab.tree.CreateMode;
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 class ClusterApiTest {
     private static final long BOB = 0xfedc_ba98_7654_3210L;
 
-    private static Served server;
+    private static HttpTestServer server;
     /** Who is connected. */
     private static ZooKeeper annsClient;
 
@@ -31,8 +31,8 @@ class ClusterApiTest {
 
     @BeforeAll
     static void start() throws Exception {
-        server = new Served();
-        annsClient = Nodes.connected(server.clientPort());
+        server = new HttpTestServer();
+        annsClient = EmbeddedNodes.connected(server.clientPort());
         ann = annsClient.getSessionId();
         server.submit(new Request.OpenSession(BOB, new byte[16], 900_000));
     }

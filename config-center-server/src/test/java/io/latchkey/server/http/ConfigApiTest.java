@@ -1,7 +1,7 @@
 package io.latchkey.server.http;
 
-import static io.latchkey.server.http.Served.bytes;
-import static io.latchkey.server.http.Served.json;
+import static io.latchkey.server.http.HttpTestServer.bytes;
+import static io.latchkey.server.http.HttpTestServer.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.server.settings.Settings;
@@ -36,11 +36,11 @@ class ConfigApiTest {
     private static final String APP = NS + "app";
     private static final String KEY = APP + "/keys/";
 
-    private static Served server;
+    private static HttpTestServer server;
 
     @BeforeAll
     static void start() {
-        server = new Served(Map.of(Settings.CLIENT_ENFORCE_QUOTA, "true"));
+        server = new HttpTestServer(Map.of(Settings.CLIENT_ENFORCE_QUOTA, "true"));
         server.namespace("app");
     }
 
@@ -508,11 +508,11 @@ class ConfigApiTest {
         }
         server.submit(new Request.Create(
                 "/zookeeper/quota/config/limited/zookeeper_limits",
-                Served.bytes("count=-1,bytes=-1=;countHardLimit=2"),
+                HttpTestServer.bytes("count=-1,bytes=-1=;countHardLimit=2"),
                 Acl.OPEN,
                 CreateMode.PERSISTENT));
         HttpResponse<String> refused = server.put("/api/v1/namespaces/limited/keys/b", "1");
         assertThat(refused.statusCode()).isEqualTo(409);
-        assertThat(Served.json(refused).getString("detail")).contains("a quota under /zookeeper/quota");
+        assertThat(HttpTestServer.json(refused).getString("detail")).contains("a quota under /zookeeper/quota");
     }
 }

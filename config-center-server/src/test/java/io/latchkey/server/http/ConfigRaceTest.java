@@ -1,6 +1,6 @@
 package io.latchkey.server.http;
 
-import static io.latchkey.server.http.Served.json;
+import static io.latchkey.server.http.HttpTestServer.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.json.JsonObject;
@@ -19,11 +19,11 @@ import org.junit.jupiter.api.Test;
 class ConfigRaceTest {
     private static final String KEY = "/api/v1/namespaces/app/keys/";
 
-    private static Served server;
+    private static HttpTestServer server;
 
     @BeforeAll
     static void start() {
-        server = new Served();
+        server = new HttpTestServer();
         server.namespace("app");
     }
 

@@ -23,13 +23,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What web pages of others, and senders of odd bytes, can't do. */
 class CrossSiteGuardTest {
-    private static HttpPart server;
+    private static StandaloneHttpServer server;
 
     @BeforeAll
     static void start() {
-        HttpConfig config =
-                HttpPart.USUAL.withLimits(new HttpLimits(20, 5, 5_000, 600_000, 300_000, 1_000_000, 64 << 20));
-        server = new HttpPart(config, ScriptedEngine.serving());
+        HttpConfig config = StandaloneHttpServer.USUAL.withLimits(
+                new HttpLimits(20, 5, 5_000, 600_000, 300_000, 1_000_000, 64 << 20));
+        server = new StandaloneHttpServer(config, ScriptedEngine.serving());
         server.byHttp1();
         server.namespace("app");
     }
@@ -101,7 +101,7 @@ class CrossSiteGuardTest {
             assertThat(refused.statusCode()).as(header[1]).isEqualTo(403);
             assertThat(server.delete(key, header).statusCode()).isEqualTo(403);
         }
-        assertThat(Served.json(server.get(key)).getString("value")).isEqualTo("x");
+        assertThat(HttpTestServer.json(server.get(key)).getString("value")).isEqualTo("x");
     }
 
     @Test
@@ -111,7 +111,7 @@ class CrossSiteGuardTest {
         assertThat(server.put(key, "x", page).statusCode()).isEqualTo(201);
         HttpResponse<String> old = server.put(key, "y", "Origin", "https://config.example");
         assertThat(old.statusCode()).isEqualTo(403);
-        assertThat(Served.json(old).getString("detail"))
+        assertThat(HttpTestServer.json(old).getString("detail"))
                 .contains("https://config.example", "http://127.0.0.1:" + server.port(), "http.proxies");
     }
 
@@ -132,7 +132,7 @@ class CrossSiteGuardTest {
         HttpResponse<String> post =
                 server.send(server.request("/api/v1/cluster").POST(BodyPublishers.noBody()));
         assertThat(post.statusCode()).isEqualTo(405);
-        assertThat(Served.json(post).getString("detail")).contains("GET");
+        assertThat(HttpTestServer.json(post).getString("detail")).contains("GET");
         assertThat(post.headers().firstValue("Allow")).contains("GET, HEAD");
         assertThat(server.put("/api/v1/nothing", "").statusCode()).isEqualTo(404);
         HttpResponse<String> patch =

@@ -1,6 +1,6 @@
 package io.latchkey.server.http;
 
-import static io.latchkey.server.http.Served.json;
+import static io.latchkey.server.http.HttpTestServer.json;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -28,12 +28,12 @@ import org.junit.jupiter.api.Test;
 
 /** Clients wait for each other; the server tells of it, and of its end. */
 class DeadlockTest {
-    private Served server;
+    private HttpTestServer server;
     private String clients;
 
     @BeforeEach
     void start() {
-        server = new Served();
+        server = new HttpTestServer();
         clients = "127.0.0.1:" + server.clientPort();
     }
 
@@ -151,7 +151,7 @@ class DeadlockTest {
         CyclicBarrier bothHold = new CyclicBarrier(2);
         try (LockClient ann = LockClient.connect(clients);
                 LockClient bob = LockClient.connect(clients);
-                Events events = Events.of(server, "/api/v1/locks/events")) {
+                EventStreamReader events = EventStreamReader.of(server, "/api/v1/locks/events")) {
             assertThat(next(events, "deadlocks").getJsonArray("deadlocks")).isEmpty();
             Future<?> withLease = threads.submit(() -> {
                 try (LockLease held = ann.lock("a").acquire()) {
@@ -185,8 +185,8 @@ class DeadlockTest {
         }
     }
 
-    private static JsonObject next(Events events, String type) {
-        Events.Event event = events.next();
+    private static JsonObject next(EventStreamReader events, String type) {
+        EventStreamReader.Event event = events.next();
         while (!event.type().equals(type)) {
             event = events.next();
         }
@@ -196,7 +196,7 @@ class DeadlockTest {
     @Test
     void whoever_shows_locks_is_told_when_to_look_again() throws Exception {
         try (LockClient ann = LockClient.connect(clients);
-                Events events = Events.of(server, "/api/v1/locks/events")) {
+                EventStreamReader events = EventStreamReader.of(server, "/api/v1/locks/events")) {
             long before = next(events, "locks").getLong("changes");
             LockLease held = ann.lock("seen").acquire();
             long taken = next(events, "locks").getLong("changes");
@@ -211,7 +211,7 @@ class DeadlockTest {
     void a_deadlock_is_told_everywhere_and_its_end_too() throws Exception {
         try (LockClient ann = LockClient.connect(clients);
                 LockClient bob = LockClient.connect(clients);
-                Events events = Events.of(server, "/api/v1/locks/events")) {
+                EventStreamReader events = EventStreamReader.of(server, "/api/v1/locks/events")) {
             assertThat(next(events, "deadlocks").getJsonArray("deadlocks")).isEmpty();
             LockLease held = have(want(ann, "a", "ann"));
             have(want(bob, "b", "bob"));

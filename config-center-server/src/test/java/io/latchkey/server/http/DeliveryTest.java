@@ -18,12 +18,12 @@ import org.junit.jupiter.api.Test;
 class DeliveryTest {
     private static final Duration LONG = Duration.ofMinutes(5);
 
-    private static Served server;
+    private static HttpTestServer server;
     private static int port;
 
     @BeforeAll
     static void start() {
-        server = new Served();
+        server = new HttpTestServer();
         port = server.clientPort();
     }
 
@@ -43,7 +43,7 @@ class DeliveryTest {
     }
 
     private static JsonObject delivery(String namespace) {
-        return Served.json(server.get("/api/v1/namespaces/" + namespace + "/delivery"));
+        return HttpTestServer.json(server.get("/api/v1/namespaces/" + namespace + "/delivery"));
     }
 
     private static void await(String namespace, String state, int count) throws Exception {

@@ -1,6 +1,6 @@
 package io.latchkey.server.http;
 
-import static io.latchkey.server.http.Served.json;
+import static io.latchkey.server.http.HttpTestServer.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.http.HttpResponse;
@@ -8,7 +8,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** Two people have the same key open. */
-class EditorsApiTest extends WithUsers {
+class EditorsApiTest extends AuthenticatedServerTestBase {
     private static final String KEY = "/api/v1/namespaces/orders/editors/db/url?window=";
     private static final String FIRST = "000000000000000a";
     private static final String SECOND = "f00000000000000b";

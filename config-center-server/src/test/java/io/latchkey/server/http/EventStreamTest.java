@@ -1,7 +1,7 @@
 package io.latchkey.server.http;
 
-import static io.latchkey.server.http.Served.bytes;
-import static io.latchkey.server.http.Served.json;
+import static io.latchkey.server.http.HttpTestServer.bytes;
+import static io.latchkey.server.http.HttpTestServer.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.server.config.HistoryLimits;
@@ -29,11 +29,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class EventStreamTest {
-    private HttpTalk server;
+    private HttpTestClient server;
 
     @BeforeEach
     void start() {
-        server = new Served();
+        server = new HttpTestServer();
         server.byHttp1();
         server.namespace("app");
     }
@@ -43,15 +43,15 @@ class EventStreamTest {
         server.close();
     }
 
-    private Events open(String lastEventId) {
-        return Events.open(server, "app", lastEventId);
+    private EventStreamReader open(String lastEventId) {
+        return EventStreamReader.open(server, "app", lastEventId);
     }
 
     @Test
     void changes_are_told_as_they_commit_with_value_and_version() {
-        try (Events events = open("")) {
+        try (EventStreamReader events = open("")) {
             server.put("/api/v1/namespaces/app/keys/db/url", "中", "Latchkey-Author", "ann", "Latchkey-Comment", "why");
-            Events.Event put = events.next();
+            EventStreamReader.Event put = events.next();
             assertThat(put.type()).isEqualTo("put");
             assertThat(put.data().getString("key")).isEqualTo("db/url");
             assertThat(put.data().getString("value")).isEqualTo("中");
@@ -61,7 +61,7 @@ class EventStreamTest {
             assertThat(put.id()).isEqualTo(put.data().getString("zxid"));
 
             server.delete("/api/v1/namespaces/app/keys/db/url");
-            Events.Event deleted = events.next();
+            EventStreamReader.Event deleted = events.next();
             assertThat(deleted.type()).isEqualTo("delete");
             assertThat(deleted.data().getInteger("version")).isEqualTo(2);
             assertThat(deleted.data().containsKey("value")).isFalse();
@@ -71,7 +71,7 @@ class EventStreamTest {
     @Test
     void other_namespaces_and_folders_are_not_told_of() {
         server.namespace("other");
-        try (Events events = open("")) {
+        try (EventStreamReader events = open("")) {
             server.publish("other", "key", "v");
             server.submit(new Request.Create("/config/app/folder", null, Acl.OPEN, CreateMode.PERSISTENT));
             server.submit(new Request.Create("/elsewhere", bytes("x"), Acl.OPEN, CreateMode.PERSISTENT));
@@ -82,13 +82,13 @@ class EventStreamTest {
 
     @Test
     void a_multi_is_told_whole_with_one_id_at_its_end() {
-        try (Events events = open("")) {
+        try (EventStreamReader events = open("")) {
             server.submit(new Request.Multi(List.of(
                     new Request.Create("/config/app/a", bytes("1"), Acl.OPEN, CreateMode.PERSISTENT),
                     new Request.Create("/config/app/b", bytes("2"), Acl.OPEN, CreateMode.PERSISTENT),
                     new Request.SetData("/config/app/a", bytes("3"), -1))));
-            Events.Event first = events.next();
-            Events.Event second = events.next();
+            EventStreamReader.Event first = events.next();
+            EventStreamReader.Event second = events.next();
             assertThat(first.id()).isEmpty();
             assertThat(first.data().getString("value")).isEqualTo("3");
             assertThat(first.data().getInteger("version")).isEqualTo(2);
@@ -102,7 +102,7 @@ class EventStreamTest {
         server.publish("app", "kept", "v");
         server.publish("app", "gone", "v");
         String last;
-        try (Events events = open("")) {
+        try (EventStreamReader events = open("")) {
             server.publish("app", "seen", "v");
             last = events.next().id();
         }
@@ -112,14 +112,14 @@ class EventStreamTest {
         server.publish("app", "back", "v");
         server.delete("/api/v1/namespaces/app/keys/back");
         server.publish("app", "back", "again");
-        try (Events events = open(last)) {
-            Events.Event kept = events.next();
+        try (EventStreamReader events = open(last)) {
+            EventStreamReader.Event kept = events.next();
             assertThat(kept.type() + kept.data().getString("key") + kept.data().getString("value"))
                     .isEqualTo("putkeptv3");
             assertThat(kept.data().getInteger("version")).isEqualTo(3);
-            Events.Event gone = events.next();
+            EventStreamReader.Event gone = events.next();
             assertThat(gone.type() + gone.data().getString("key")).isEqualTo("deletegone");
-            Events.Event back = events.next();
+            EventStreamReader.Event back = events.next();
             assertThat(back.data().getString("value")).isEqualTo("again");
             assertThat(back.data().getInteger("version")).isEqualTo(3);
             server.publish("app", "live", "now");
@@ -132,14 +132,14 @@ class EventStreamTest {
     @ValueSource(ints = {1, 700_000})
     void what_commits_while_it_is_worked_out_what_was_missed_is_told_after_it(int length) throws IOException {
         String last;
-        try (Events events = open("")) {
+        try (EventStreamReader events = open("")) {
             server.publish("app", "seen", "v");
             last = events.next().id();
         }
         server.publish("app", "missed", "v");
         String value = "x".repeat(length);
         Closeable busy = occupyWorkers();
-        try (Events events = open(last)) {
+        try (EventStreamReader events = open(last)) {
             server.publish("app", "first", value);
             server.publish("app", "second", value);
             busy.close();
@@ -167,8 +167,8 @@ class EventStreamTest {
     @Test
     void ids_that_nobody_here_gave_lead_to_a_resync() {
         for (String id : List.of("9999999999999999", Long.toString(Long.MAX_VALUE), "x", "-7", "1 2")) {
-            try (Events events = open(id)) {
-                Events.Event resync = events.next();
+            try (EventStreamReader events = open(id)) {
+                EventStreamReader.Event resync = events.next();
                 assertThat(resync.type()).isEqualTo("resync");
                 assertThat(Long.parseLong(resync.id())).isPositive();
                 server.publish("app", "after", id);
@@ -182,11 +182,11 @@ class EventStreamTest {
         server.close();
         ScriptedEngine forgetful = new ScriptedEngine(new HistoryLimits(10, 100_000, 2));
         forgetful.serve();
-        server = new HttpPart(HttpPart.USUAL, forgetful);
+        server = new StandaloneHttpServer(StandaloneHttpServer.USUAL, forgetful);
         server.byHttp1();
         server.namespace("app");
         String first;
-        try (Events events = open("")) {
+        try (EventStreamReader events = open("")) {
             server.publish("app", "first", "v");
             first = events.next().id();
         }
@@ -194,7 +194,7 @@ class EventStreamTest {
             server.publish("app", key, "v");
             server.delete("/api/v1/namespaces/app/keys/" + key);
         }
-        try (Events events = open(first)) {
+        try (EventStreamReader events = open(first)) {
             assertThat(events.next().type()).isEqualTo("resync");
         }
     }
@@ -205,13 +205,13 @@ class EventStreamTest {
         Map<String, String> copy = new HashMap<>();
         String last = "";
         for (int round = 0; round < 12; round++) {
-            try (Events events = open(last)) {
+            try (EventStreamReader events = open(last)) {
                 for (int i = 0; i < 5; i++) {
                     change(round * 10 + i);
                 }
                 server.publish("app", "mark", "round " + round);
                 while (true) {
-                    Events.Event event = events.next();
+                    EventStreamReader.Event event = events.next();
                     last = event.id().isEmpty() ? last : event.id();
                     take(copy, event);
                     if (("round " + round).equals(copy.get("mark"))) {
@@ -224,7 +224,7 @@ class EventStreamTest {
             }
         }
         server.publish("app", "mark", "end");
-        try (Events events = open(last)) {
+        try (EventStreamReader events = open(last)) {
             while (!"end".equals(copy.get("mark"))) {
                 take(copy, events.next());
             }
@@ -251,7 +251,7 @@ class EventStreamTest {
         }
     }
 
-    private static void take(Map<String, String> copy, Events.Event event) {
+    private static void take(Map<String, String> copy, EventStreamReader.Event event) {
         String key = event.data().getString("key");
         if (event.type().equals("put")) {
             copy.put(key, event.data().getString("value"));
@@ -292,15 +292,15 @@ class EventStreamTest {
     void a_stream_may_wait_for_its_namespace_and_hears_that_the_server_lives() {
         server.close();
         HttpLimits beating = new HttpLimits(100, 2, 20, 600_000, 300_000, 1_000_000, 64 << 20);
-        server = new HttpPart(HttpPart.USUAL.withLimits(beating), ScriptedEngine.serving());
+        server = new StandaloneHttpServer(StandaloneHttpServer.USUAL.withLimits(beating), ScriptedEngine.serving());
         server.byHttp1();
-        try (Events events = Events.open(server, "later", "")) {
+        try (EventStreamReader events = EventStreamReader.open(server, "later", "")) {
             String beat = events.nextBeat();
             assertThat(beat).matches("\\d+");
             server.namespace("later");
             server.publish("later", "key", "v");
             assertThat(events.next().data().getString("key")).isEqualTo("key");
-            try (Events second = Events.open(server, "later", "")) {
+            try (EventStreamReader second = EventStreamReader.open(server, "later", "")) {
                 assertThat(second.nextBeat()).isNotEmpty();
                 assertThat(server.get("/api/v1/namespaces/later/events").statusCode())
                         .isEqualTo(503);

@@ -1,13 +1,13 @@
 package io.latchkey.server.http;
 
-import static io.latchkey.server.http.Served.json;
+import static io.latchkey.server.http.HttpTestServer.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.client.ClientOptions;
 import io.latchkey.client.LockClient;
 import io.latchkey.client.LockLease;
 import io.latchkey.client.testing.Waiting;
-import io.latchkey.server.Nodes;
+import io.latchkey.server.EmbeddedNodes;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.net.http.HttpRequest;
@@ -26,26 +26,26 @@ import org.junit.jupiter.api.Test;
 
 /** Three servers whose clocks the test turns. */
 class ExpiryOnThreeServersTest {
-    private static final String ADMIN = WithUsers.basic("ann", WithUsers.PASSWORD);
+    private static final String ADMIN = AuthenticatedServerTestBase.basic("ann", AuthenticatedServerTestBase.PASSWORD);
 
-    private final List<Served> servers = new ArrayList<>();
+    private final List<HttpTestServer> servers = new ArrayList<>();
 
     @BeforeEach
     void start() throws Exception {
-        Nodes nodes = Nodes.three();
+        EmbeddedNodes nodes = EmbeddedNodes.three();
         for (int id = 1; id <= 3; id++) {
             nodes.start(id, Map.of());
-            servers.add(new Served(nodes, id));
+            servers.add(new HttpTestServer(nodes, id));
         }
         nodes.awaitAll();
     }
 
     @AfterEach
     void stop() {
-        servers.forEach(Served::close);
+        servers.forEach(HttpTestServer::close);
     }
 
-    private static int status(Served server, String authorization) {
+    private static int status(HttpTestServer server, String authorization) {
         return server.send(server.request("/api/v1/namespaces").header("Authorization", authorization))
                 .statusCode();
     }
@@ -54,8 +54,8 @@ class ExpiryOnThreeServersTest {
     @Tag("access-20")
     @Tag("access-22")
     void what_a_token_has_begun_at_other_servers_ends_when_it_expires_and_not_when_clocks_jump() throws Exception {
-        Served first = servers.get(0);
-        String ann = WithUsers.user("admin").encode();
+        HttpTestServer first = servers.get(0);
+        String ann = AuthenticatedServerTestBase.user("admin").encode();
         Waiting.until(
                 "all servers have said that they know users",
                 () -> first.put("/api/v1/access/users/ann", ann, "Content-Type", "application/json")
@@ -70,10 +70,10 @@ class ExpiryOnThreeServersTest {
         AtomicLong nanos = new AtomicLong();
         List<AtomicLong> clocks = new ArrayList<>();
         List<Runnable> looks = new ArrayList<>();
-        for (Served server : servers) {
+        for (HttpTestServer server : servers) {
             AtomicLong wallMs = new AtomicLong(System.currentTimeMillis());
             clocks.add(wallMs);
-            looks.add(WithUsers.overdue(server, 0, wallMs::get, nanos::get));
+            looks.add(AuthenticatedServerTestBase.overdue(server, 0, wallMs::get, nanos::get));
         }
         HttpRequest open = servers.get(1)
                 .request("/api/v1/namespaces/orders/events")

@@ -1,10 +1,10 @@
 package io.latchkey.server.http;
 
-import static io.latchkey.server.http.Served.json;
+import static io.latchkey.server.http.HttpTestServer.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.spi.ILoggingEvent;
-import io.latchkey.client.testing.LogOfClass;
+import io.latchkey.client.testing.LogCapture;
 import io.latchkey.server.lock.ForcedReleases;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.CreateMode;
@@ -24,11 +24,11 @@ class ForcedReleaseTest {
     private static final String ADDRESS = "/api/v1/locks/forced-releases";
     private static final String RECORDS = "/latchkey/forced-releases";
 
-    private static Served server;
+    private static HttpTestServer server;
 
     @BeforeAll
     static void start() {
-        server = new Served();
+        server = new HttpTestServer();
     }
 
     @AfterAll
@@ -110,7 +110,7 @@ class ForcedReleaseTest {
     @Test
     void the_log_names_the_trace_of_the_request() {
         lock("traced", 2);
-        LogOfClass log = new LogOfClass(ForcedReleases.class);
+        LogCapture log = new LogCapture(ForcedReleases.class);
         try (log) {
             server.post(
                     ADDRESS,

@@ -80,7 +80,7 @@ class GeneratedClientsTest {
             files.filter(file -> file.toString().endsWith(".java")).forEach(sources::add);
         }
         compile(sources);
-        try (Served server = new Served();
+        try (HttpTestServer server = new HttpTestServer();
                 URLClassLoader loader =
                         new URLClassLoader(new URL[] {dir.toUri().toURL()})) {
             @SuppressWarnings("unchecked")
@@ -113,7 +113,7 @@ class GeneratedClientsTest {
                     .collect(Collectors.joining());
         }
         JsonObject paths;
-        try (Served server = new Served()) {
+        try (HttpTestServer server = new HttpTestServer()) {
             paths = OpenApiTest.load(server.get("/openapi.yaml").body()).getJsonObject("paths");
         }
         for (String path : paths.fieldNames()) {

@@ -22,12 +22,12 @@ import org.junit.jupiter.api.Test;
 class GrayTest {
     private static final Duration LONG = Duration.ofMinutes(5);
 
-    private static Served server;
+    private static HttpTestServer server;
     private static int port;
 
     @BeforeAll
     static void start() {
-        server = new Served();
+        server = new HttpTestServer();
         port = server.clientPort();
     }
 
@@ -53,13 +53,13 @@ class GrayTest {
     private static JsonObject begin(String namespace, String body) {
         HttpResponse<String> begun = server.post(path(namespace, ""), new JsonObject(body));
         assertThat(begun.statusCode()).as(begun.body()).isEqualTo(201);
-        return Served.json(begun);
+        return HttpTestServer.json(begun);
     }
 
     /** By which gray releases each client gets something. */
     private static Map<String, JsonArray> grayOf(String namespace) {
         Map<String, JsonArray> gray = new TreeMap<>();
-        Served.json(server.get("/api/v1/namespaces/" + namespace + "/clients")).getJsonArray("clients").stream()
+        HttpTestServer.json(server.get("/api/v1/namespaces/" + namespace + "/clients")).getJsonArray("clients").stream()
                 .map(JsonObject.class::cast)
                 .forEach(client -> gray.put(client.getString("instance"), client.getJsonArray("gray")));
         return gray;
@@ -85,13 +85,13 @@ class GrayTest {
             assertThat(inB.snapshot()).hasToString("{pool.max=10}");
             Waiting.until(
                     "its clients are counted",
-                    () -> Served.json(server.get(path("first", "")))
+                    () -> HttpTestServer.json(server.get(path("first", "")))
                                     .getJsonArray("gray")
                                     .getJsonObject(0)
                                     .getInteger("applied")
                             == 1);
             assertThat(grayOf("first")).hasToString("{a-1=[1], b-1=[]}");
-            assertThat(Served.json(server.get("/api/v1/namespaces/first/keys/pool.max"))
+            assertThat(HttpTestServer.json(server.get("/api/v1/namespaces/first/keys/pool.max"))
                             .getString("value"))
                     .isEqualTo("10");
 
@@ -103,7 +103,7 @@ class GrayTest {
             HttpResponse<String> refused = server.post(promote, new JsonObject());
             assertThat(refused.statusCode()).as("11 came meanwhile").isEqualTo(409);
             assertThat(refused.body()).contains("changed-since", "'pool.max' (now version 2)", "force the promotion");
-            JsonObject change = Served.json(server.get(path("first", "/" + gray.getInteger("number"))))
+            JsonObject change = HttpTestServer.json(server.get(path("first", "/" + gray.getInteger("number"))))
                     .getJsonArray("changes")
                     .getJsonObject(1);
             assertThat(change.getBoolean("outdated")).isTrue();
@@ -114,11 +114,11 @@ class GrayTest {
                     .isEqualTo(201);
             await(inB, "pool.max", "30");
             await(inB, "new", "x");
-            assertThat(Served.json(server.get(path("first", ""))).getJsonArray("gray"))
+            assertThat(HttpTestServer.json(server.get(path("first", ""))).getJsonArray("gray"))
                     .isEmpty();
             Waiting.until(
                     "both have it",
-                    () -> Served.json(server.get("/api/v1/namespaces/first/delivery"))
+                    () -> HttpTestServer.json(server.get("/api/v1/namespaces/first/delivery"))
                                     .getInteger("applied")
                             == 2);
         }
@@ -128,7 +128,7 @@ class GrayTest {
     private static void awaitState(String namespace, String state) throws Exception {
         for (String where : List.of("/delivery", "/clients")) {
             Waiting.until(where + " says " + state, () -> {
-                JsonObject report = Served.json(server.get("/api/v1/namespaces/" + namespace + where));
+                JsonObject report = HttpTestServer.json(server.get("/api/v1/namespaces/" + namespace + where));
                 JsonArray clients = report.getJsonArray("clients");
                 return clients.size() == 1
                         && clients.getJsonObject(0).getString("state").equals(state)
@@ -147,7 +147,7 @@ class GrayTest {
             awaitState("other", "gray");
             server.publish("other", "x", "3");
             awaitState("other", "gray");
-            JsonObject other = Served.json(server.get("/api/v1/namespaces/other/delivery"))
+            JsonObject other = HttpTestServer.json(server.get("/api/v1/namespaces/other/delivery"))
                     .getJsonArray("clients")
                     .getJsonObject(0)
                     .getJsonArray("grayValues")
@@ -174,7 +174,8 @@ class GrayTest {
             begin("both", "{\"labels\": {\"zone\": \"a\"}, \"changes\": [{\"key\": \"x\", \"value\": \"3\"}]}");
             await(view, "x", "2");
             Waiting.until("the second is known not to count", () -> {
-                JsonArray both = Served.json(server.get(path("both", ""))).getJsonArray("gray");
+                JsonArray both =
+                        HttpTestServer.json(server.get(path("both", ""))).getJsonArray("gray");
                 return both.getJsonObject(0).getInteger("applied") == 1
                         && both.getJsonObject(1).getInteger("gray") == 1;
             });
@@ -213,8 +214,8 @@ class GrayTest {
             views.add(clients.get(i).view("part").ready(LONG));
         }
         String wish = "{\"percent\": 30, \"changes\": [{\"key\": \"x\", \"value\": \"2\"}], \"dryRun\": true}";
-        int matching =
-                Served.json(server.post(path("part", ""), new JsonObject(wish))).getInteger("matching");
+        int matching = HttpTestServer.json(server.post(path("part", ""), new JsonObject(wish)))
+                .getInteger("matching");
         assertThat(matching).isBetween(1, 15);
         int number = begin("part", wish.replace("true", "false")).getInteger("number");
         Waiting.until("they have it", () -> count(views, "2") == matching);

@@ -10,7 +10,8 @@ import org.junit.jupiter.api.Test;
 
 /** What {@code /readyz?verbose} tells a person. */
 class HealthTest {
-    private final HttpPart server = new HttpPart(HttpPart.USUAL, ScriptedEngine.serving());
+    private final StandaloneHttpServer server =
+            new StandaloneHttpServer(StandaloneHttpServer.USUAL, ScriptedEngine.serving());
 
     @AfterEach
     void stop() {
@@ -18,7 +19,7 @@ class HealthTest {
     }
 
     private String attention() {
-        return Served.json(server.get("/readyz?verbose"))
+        return HttpTestServer.json(server.get("/readyz?verbose"))
                 .getJsonArray("attention")
                 .encode();
     }

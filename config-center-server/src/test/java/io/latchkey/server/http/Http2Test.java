@@ -1,6 +1,6 @@
 package io.latchkey.server.http;
 
-import static io.latchkey.server.http.Served.bytes;
+import static io.latchkey.server.http.HttpTestServer.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.server.http.support.HttpLimits;
@@ -31,7 +31,7 @@ class Http2Test {
     private static final int STREAMS_MAX = 12;
     private static final int CONNECTIONS_MAX = STREAMS_MAX + 1;
 
-    private HttpPart server;
+    private StandaloneHttpServer server;
 
     @BeforeEach
     void start() {
@@ -39,9 +39,9 @@ class Http2Test {
         server.namespace("app");
     }
 
-    private static HttpPart serve(int connectionsMax) {
+    private static StandaloneHttpServer serve(int connectionsMax) {
         HttpLimits limits = new HttpLimits(connectionsMax, STREAMS_MAX, 5_000, 600_000, 300_000, 1_000_000, 64 << 20);
-        return new HttpPart(HttpPart.USUAL.withLimits(limits), ScriptedEngine.serving());
+        return new StandaloneHttpServer(StandaloneHttpServer.USUAL.withLimits(limits), ScriptedEngine.serving());
     }
 
     @AfterEach
@@ -54,23 +54,23 @@ class Http2Test {
     void one_connection_carries_all_event_streams_that_there_may_be() throws IOException {
         assertThat(server.get("/livez").version()).isEqualTo(HttpClient.Version.HTTP_2);
         List<Socket> others = new ArrayList<>();
-        List<Events> streams = new ArrayList<>();
+        List<EventStreamReader> streams = new ArrayList<>();
         try {
             while (others.size() < CONNECTIONS_MAX - 1) {
                 others.add(connected());
             }
             while (streams.size() < STREAMS_MAX) {
-                streams.add(Events.open(server, "app", ""));
+                streams.add(EventStreamReader.open(server, "app", ""));
             }
             server.publish("app", "key", "to all");
-            for (Events stream : streams) {
+            for (EventStreamReader stream : streams) {
                 assertThat(stream.next().data().getString("value")).isEqualTo("to all");
             }
             assertThat(server.get(EVENTS).statusCode()).isEqualTo(503);
             streams.remove(0).close();
             streams.add(openAgain());
         } finally {
-            streams.forEach(Events::close);
+            streams.forEach(EventStreamReader::close);
             for (Socket socket : others) {
                 socket.close();
             }
@@ -86,10 +86,10 @@ class Http2Test {
     }
 
     /** It may take the server a moment to hear that another stream has ended. */
-    private Events openAgain() {
+    private EventStreamReader openAgain() {
         while (true) {
             try {
-                return Events.open(server, "app", "");
+                return EventStreamReader.open(server, "app", "");
             } catch (AssertionError stillFull) {
                 LockSupport.parkNanos(1_000_000);
             }
@@ -110,9 +110,9 @@ class Http2Test {
     void there_are_no_more_requests_under_way_than_connections_may_be() {
         server.close();
         server = serve(3);
-        try (Events one = Events.open(server, "app", "");
-                Events two = Events.open(server, "app", "");
-                Events three = Events.open(server, "app", "")) {
+        try (EventStreamReader one = EventStreamReader.open(server, "app", "");
+                EventStreamReader two = EventStreamReader.open(server, "app", "");
+                EventStreamReader three = EventStreamReader.open(server, "app", "")) {
             assertThat(server.get("/livez").statusCode()).as("from the reserve").isEqualTo(200);
             HttpResponse<String> more = server.get("/api/v1/namespaces");
             assertThat(more.statusCode()).isEqualTo(503);
@@ -154,7 +154,7 @@ class Http2Test {
                 }
             });
             stream.resume();
-            end.get(Served.PATIENCE.toSeconds(), TimeUnit.SECONDS);
+            end.get(HttpTestServer.PATIENCE.toSeconds(), TimeUnit.SECONDS);
             assertThat(total.get()).isLessThan(9_000_000);
         } finally {
             client.close().toCompletionStage().toCompletableFuture().join();

@@ -11,7 +11,7 @@ import io.latchkey.client.ConfigEntry;
 import io.latchkey.client.ConfigFormatException;
 import io.latchkey.client.ConfigView;
 import io.latchkey.client.PublishOptions;
-import io.latchkey.client.internal.config.KeyHistory;
+import io.latchkey.client.internal.config.KeyHistoryNode;
 import io.latchkey.client.testing.Waiting;
 import io.latchkey.server.config.ConfigKey;
 import io.vertx.core.json.JsonObject;
@@ -35,12 +35,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 class JavaClientTest {
     private static final Duration LONG = Duration.ofMinutes(5);
 
-    private static Served server;
+    private static HttpTestServer server;
     private static ConfigClient client;
 
     @BeforeAll
     static void start() {
-        server = new Served();
+        server = new HttpTestServer();
         client = ConfigClient.connect(ClientOptions.builder("127.0.0.1:" + server.clientPort())
                 .connectTimeout(LONG)
                 .sessionTimeout(Duration.ofSeconds(40))
@@ -58,7 +58,7 @@ class JavaClientTest {
     }
 
     private static JsonObject overHttp(String namespace, String key) {
-        return Served.json(server.get("/api/v1/namespaces/" + namespace + "/keys/" + key));
+        return HttpTestServer.json(server.get("/api/v1/namespaces/" + namespace + "/keys/" + key));
     }
 
     @Test
@@ -125,7 +125,7 @@ class JavaClientTest {
                 .put("rel/old/below", "1", -1)
                 .put("rel/db/url", "b", 1)
                 .publish());
-        assertThat(Served.json(server.get("/api/v1/namespaces/rel/values")).getJsonArray("entries").stream()
+        assertThat(HttpTestServer.json(server.get("/api/v1/namespaces/rel/values")).getJsonArray("entries").stream()
                         .map(entry -> ((JsonObject) entry).getString("key")))
                 .containsExactly("db/url", "old/below");
         assertThat(get(client.release().remove("rel/never").publish())).isZero();
@@ -143,7 +143,7 @@ class JavaClientTest {
         PublishOptions options = PublishOptions.ifAbsent().withAuthor("安").withComment("Black Friday");
         assertThat(get(client.publish("notes/pool.max", "30", options))).isEqualTo(1);
         get(client.remove("notes/pool.max", PublishOptions.ifVersion(1).withComment("over")));
-        JsonObject history = Served.json(server.get("/api/v1/namespaces/notes/history/pool.max"));
+        JsonObject history = HttpTestServer.json(server.get("/api/v1/namespaces/notes/history/pool.max"));
         assertThat(history.encode()).contains("安", "Black Friday", "over").doesNotContain("session 0x");
     }
 
@@ -207,8 +207,8 @@ class JavaClientTest {
     @ParameterizedTest
     @ValueSource(strings = {"plain", "a/b/c", "with:colon", "tilde~", "~#", "a:b/c~d", "李/雷"})
     void server_and_client_agree_on_where_versions_are_counted(String key) {
-        assertThat(KeyHistory.of("/config/ns/" + key)).isEqualTo(new ConfigKey("ns", key).historyPath());
+        assertThat(KeyHistoryNode.of("/config/ns/" + key)).isEqualTo(new ConfigKey("ns", key).historyPath());
         String longKey = (key + "/").repeat(800) + "x";
-        assertThat(KeyHistory.of("/config/ns/" + longKey)).isEqualTo(new ConfigKey("ns", longKey).historyPath());
+        assertThat(KeyHistoryNode.of("/config/ns/" + longKey)).isEqualTo(new ConfigKey("ns", longKey).historyPath());
     }
 }

@@ -1,7 +1,7 @@
 package io.latchkey.server.http;
 
-import static io.latchkey.server.http.Served.bytes;
-import static io.latchkey.server.http.Served.json;
+import static io.latchkey.server.http.HttpTestServer.bytes;
+import static io.latchkey.server.http.HttpTestServer.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.server.http.ScriptedEngine.Course;
@@ -22,16 +22,16 @@ class LeaderlessTest {
     private static final String KEY = "/api/v1/namespaces/app/keys/key";
 
     private final ScriptedEngine engine = new ScriptedEngine();
-    private HttpPart server;
+    private StandaloneHttpServer server;
 
     @BeforeEach
     void start() {
         server = answeringWithin(300_000);
     }
 
-    private HttpPart answeringWithin(int ms) {
+    private StandaloneHttpServer answeringWithin(int ms) {
         HttpLimits limits = new HttpLimits(100, 10, 600_000, 1_000_000, ms, 1_000_000, 64 << 20);
-        return new HttpPart(HttpPart.USUAL.withLimits(limits), engine);
+        return new StandaloneHttpServer(StandaloneHttpServer.USUAL.withLimits(limits), engine);
     }
 
     @AfterEach
@@ -107,7 +107,7 @@ class LeaderlessTest {
         server.namespace("app");
         engine.setCourse(Course.TAKEN_AND_NEVER_ANSWERED);
         CompletableFuture<HttpResponse<String>> put = server.client()
-                .sendAsync(server.request(KEY).PUT(Served.body("x")).build(), Served.TEXT);
+                .sendAsync(server.request(KEY).PUT(HttpTestServer.body("x")).build(), HttpTestServer.TEXT);
         engine.awaitSubmission();
         engine.lose();
         unavailable(put.join(), 504, "outcome-unknown");
@@ -118,7 +118,7 @@ class LeaderlessTest {
         engine.serve();
         server.namespace("app");
         server.publish("app", "key", "before");
-        try (Events events = Events.open(server, "app", "")) {
+        try (EventStreamReader events = EventStreamReader.open(server, "app", "")) {
             server.publish("app", "key", "live");
             assertThat(events.next().data().getString("value")).isEqualTo("live");
             engine.lose();
@@ -132,7 +132,7 @@ class LeaderlessTest {
 
     @Test
     void a_stream_opened_without_a_leader_starts_with_a_resync_when_there_is_one() {
-        try (Events events = Events.open(server, "app", "")) {
+        try (EventStreamReader events = EventStreamReader.open(server, "app", "")) {
             engine.commitElsewhere(new Request.Create("/config/app", null, Acl.OPEN, CreateMode.PERSISTENT));
             engine.serve();
             assertThat(events.next().type()).isEqualTo("resync");
@@ -149,7 +149,7 @@ class LeaderlessTest {
         server.publish("app", "key", "v");
         engine.commitElsewhere(new Request.SetData("/config/app/key", bytes("v2"), -1));
         long ahead = engine.status().committedZxid();
-        try (Events events = Events.open(server, "app", Long.toString(ahead))) {
+        try (EventStreamReader events = EventStreamReader.open(server, "app", Long.toString(ahead))) {
             // the sync that the stream asks for brings what it has been told elsewhere
             server.publish("app", "key", "v3");
             assertThat(events.next().data().getString("value")).isEqualTo("v3");

@@ -1,6 +1,6 @@
 package io.latchkey.server.http;
 
-import static io.latchkey.server.http.Served.json;
+import static io.latchkey.server.http.HttpTestServer.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.client.LeaderElection;
@@ -42,12 +42,12 @@ class LockApiTest {
 
     private static final String LEASES = "/api/v1/leases";
 
-    private static Served server;
+    private static HttpTestServer server;
     private static int clientPort;
 
     @BeforeAll
     static void start() {
-        server = new Served(Map.of(
+        server = new HttpTestServer(Map.of(
                 Settings.CLIENT_MIN_SESSION_TIMEOUT_MS,
                 Integer.toString(SHORTEST_MS),
                 Settings.CLIENT_MAX_SESSION_TIMEOUT_MS,
@@ -78,7 +78,7 @@ class LockApiTest {
         return acquire(server, lock, wish);
     }
 
-    private static HttpResponse<String> acquire(HttpTalk at, String lock, JsonObject wish) {
+    private static HttpResponse<String> acquire(HttpTestClient at, String lock, JsonObject wish) {
         return at.post("/api/v1/locks/acquire/" + lock, wish);
     }
 
@@ -86,7 +86,7 @@ class LockApiTest {
         return acquiring(server, lock, wish);
     }
 
-    private static CompletableFuture<HttpResponse<String>> acquiring(HttpTalk at, String lock, JsonObject wish) {
+    private static CompletableFuture<HttpResponse<String>> acquiring(HttpTestClient at, String lock, JsonObject wish) {
         return CompletableFuture.supplyAsync(() -> acquire(at, lock, wish), task -> new Thread(task).start());
     }
 
@@ -419,14 +419,14 @@ class LockApiTest {
     void more_than_the_server_bears_are_turned_away() throws Exception {
         String holder = lease();
         String token = held(acquire("crowd", wish(holder))).getString("token");
-        try (HttpPart narrow = new HttpPart(HttpPart.USUAL, server.engine())) {
+        try (StandaloneHttpServer narrow = new StandaloneHttpServer(StandaloneHttpServer.USUAL, server.engine())) {
             List<CompletableFuture<HttpResponse<String>>> crowd = new ArrayList<>();
             List<String> leases = new ArrayList<>();
-            for (int i = 0; i < HttpPart.WAITS_MAX; i++) {
+            for (int i = 0; i < StandaloneHttpServer.WAITS_MAX; i++) {
                 leases.add(lease());
                 crowd.add(acquiring(narrow, "crowd", wish(leases.get(i)).put("waitMs", LONG_MS)));
             }
-            awaitTree(tree -> queued(tree, "crowd") == HttpPart.WAITS_MAX + 1);
+            awaitTree(tree -> queued(tree, "crowd") == StandaloneHttpServer.WAITS_MAX + 1);
             HttpResponse<String> answer = acquire(narrow, "another", wish(holder));
             refused(answer, 503, "overloaded");
             assertThat(answer.headers().firstValue("Retry-After")).isPresent();
@@ -489,7 +489,7 @@ class LockApiTest {
         refused(acquire("wrong", wish(lease).put("owner", "x".repeat(5_000))), 413, "too-large");
         assertThat(server.put(LEASES + "/" + lease + "/keep-alive", "").statusCode())
                 .isEqualTo(200);
-        refused(server.send(server.request(LEASES).POST(Served.body("{}"))), 415, "unsupported-media-type");
+        refused(server.send(server.request(LEASES).POST(HttpTestServer.body("{}"))), 415, "unsupported-media-type");
         assertThat(server.put("/api/v1/locks/acquire/wrong", "").statusCode()).isEqualTo(405);
         assertThat(queued(server.tree(), "wrong")).isZero();
     }

@@ -1,6 +1,6 @@
 package io.latchkey.server.http;
 
-import static io.latchkey.server.http.Served.json;
+import static io.latchkey.server.http.HttpTestServer.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.json.JsonArray;
@@ -20,11 +20,11 @@ class MembersApiTest {
     private static final JsonObject ONE =
             new JsonObject().put("serverId", 1).put("address", "a.example:2888").put("clients", "2181");
 
-    private Served server;
+    private HttpTestServer server;
 
     @BeforeEach
     void start() {
-        server = new Served();
+        server = new HttpTestServer();
     }
 
     @AfterEach

@@ -13,7 +13,8 @@ class MemoryApiTest {
     private static final String NS = "/api/v1/namespaces/";
     private static final String VALUE = "x".repeat(10_000);
 
-    private final HttpPart server = new HttpPart(HttpPart.USUAL, ScriptedEngine.serving());
+    private final StandaloneHttpServer server =
+            new StandaloneHttpServer(StandaloneHttpServer.USUAL, ScriptedEngine.serving());
 
     @BeforeEach
     void fill() {
@@ -32,7 +33,7 @@ class MemoryApiTest {
     }
 
     private JsonObject usage(String namespace) {
-        return Served.json(server.get("/api/v1/memory")).getJsonArray("namespaces").stream()
+        return HttpTestServer.json(server.get("/api/v1/memory")).getJsonArray("namespaces").stream()
                 .map(JsonObject.class::cast)
                 .filter(each -> each.getString("namespace").equals(namespace))
                 .findFirst()
@@ -42,7 +43,7 @@ class MemoryApiTest {
     private JsonObject free(JsonObject request) {
         HttpResponse<String> response = server.post("/api/v1/memory/free", request);
         assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
-        return Served.json(response);
+        return HttpTestServer.json(response);
     }
 
     @Test
@@ -87,9 +88,9 @@ class MemoryApiTest {
         free(new JsonObject().put("oldVersions", true));
 
         assertThat(usage("app").getLong("oldVersionBytes")).isZero();
-        assertThat(Served.json(server.get(NS + "app/keys/kept")).getString("value"))
+        assertThat(HttpTestServer.json(server.get(NS + "app/keys/kept")).getString("value"))
                 .isEqualTo(VALUE + 2);
-        assertThat(Served.json(server.get(NS + "app/keys/gone")).getString("value"))
+        assertThat(HttpTestServer.json(server.get(NS + "app/keys/gone")).getString("value"))
                 .isEqualTo("again");
         assertThat(server.get(NS + "app/drafts/draft").statusCode()).isEqualTo(200);
         assertThat(server.publish("app", "kept", "3")).isEqualTo(3);

@@ -14,7 +14,8 @@ import org.junit.jupiter.api.Test;
 class MemoryLimitsTest {
     private static final int BYTES_MAX = 100_000;
 
-    private final HttpPart server = new HttpPart(HttpPart.USUAL.withMemory(4 * BYTES_MAX), ScriptedEngine.serving());
+    private final StandaloneHttpServer server =
+            new StandaloneHttpServer(StandaloneHttpServer.USUAL.withMemory(4 * BYTES_MAX), ScriptedEngine.serving());
 
     @Test
     void bodies_that_are_under_way_together_are_bounded() throws IOException {

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.latchkey.client.AcquireOptions;
 import io.latchkey.client.LockClient;
 import io.latchkey.client.LockLease;
-import io.latchkey.client.testing.LogOfClass;
+import io.latchkey.client.testing.LogCapture;
 import io.latchkey.client.testing.Tools;
 import io.latchkey.client.testing.Waiting;
-import io.latchkey.server.monitoring.MetricText;
+import io.latchkey.server.monitoring.PrometheusTextWriter;
 import io.latchkey.server.settings.Settings;
 import io.latchkey.zab.runtime.EngineStatus.DiskStatus;
 import io.latchkey.zab.tree.Acl;
@@ -48,12 +48,12 @@ class MetricsTest {
     /** Its help, name and kind. */
     private static final Pattern OWN = Pattern.compile("# HELP latchkey_\\w+ (.*)\n# TYPE (latchkey_\\w+) (\\w+)");
 
-    private HttpTalk server;
+    private HttpTestClient server;
     private int clientPort;
 
     @BeforeEach
     void start() {
-        Served whole = new Served(Map.of(Settings.CLIENT_MAX_PER_ADDRESS, "1"));
+        HttpTestServer whole = new HttpTestServer(Map.of(Settings.CLIENT_MAX_PER_ADDRESS, "1"));
         server = whole;
         clientPort = whole.clientPort();
     }
@@ -160,7 +160,7 @@ class MetricsTest {
         server.close();
         ScriptedEngine engine = new ScriptedEngine();
         engine.setDisk(new DiskStatus(5_000, true));
-        server = new HttpPart(HttpPart.USUAL, engine);
+        server = new StandaloneHttpServer(StandaloneHttpServer.USUAL, engine);
         assertThat(metrics())
                 .containsEntry("latchkey_disk_free_bytes", 5_000.0)
                 .containsEntry("latchkey_read_only", 1.0);
@@ -171,7 +171,7 @@ class MetricsTest {
         server.close();
         ScriptedEngine engine = new ScriptedEngine();
         engine.setDisk(new DiskStatus(5_000, false, 17_000, true));
-        server = new HttpPart(HttpPart.USUAL, engine);
+        server = new StandaloneHttpServer(StandaloneHttpServer.USUAL, engine);
         assertThat(metrics())
                 .containsEntry("latchkey_disk_write_seconds", 17.0)
                 .containsEntry("latchkey_disk_hangs", 1.0);
@@ -204,7 +204,7 @@ class MetricsTest {
         server.close();
         ScriptedEngine engine = new ScriptedEngine();
         engine.setDisk(new DiskStatus(5_000, true));
-        server = new HttpPart(HttpPart.USUAL, engine);
+        server = new StandaloneHttpServer(StandaloneHttpServer.USUAL, engine);
         String text = server.get("/metrics").body();
         Set<String> there = new HashSet<>(Set.of(
                 "latchkey_http_certificate_expiry_seconds", "latchkey_certificate_expiry_seconds")); // by TLS alone
@@ -249,7 +249,7 @@ class MetricsTest {
     /** Micrometer warns where a filter comes after a figure. */
     @Test
     void the_first_question_leaves_no_warning_in_the_log() {
-        try (LogOfClass log = new LogOfClass(PrometheusMeterRegistry.class)) {
+        try (LogCapture log = new LogCapture(PrometheusMeterRegistry.class)) {
             server.get("/metrics");
             assertThat(log.messages()).isEmpty();
         }
@@ -257,7 +257,7 @@ class MetricsTest {
 
     @Test
     void text_is_escaped_as_the_format_has_it() {
-        assertThat(new MetricText()
+        assertThat(new PrometheusTextWriter()
                         .gauge("a", "two\nlines \\ and \"quotes\"", 1)
                         .toString())
                 .isEqualTo("# HELP a two\\nlines \\\\ and \"quotes\"\n# TYPE a gauge\na 1\n");

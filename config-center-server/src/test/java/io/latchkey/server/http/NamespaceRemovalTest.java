@@ -1,6 +1,6 @@
 package io.latchkey.server.http;
 
-import static io.latchkey.server.http.Served.json;
+import static io.latchkey.server.http.HttpTestServer.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.client.ClientOptions;
@@ -24,11 +24,11 @@ class NamespaceRemovalTest {
     private static final String WITH_SETTINGS = "?withSettings=true";
     private static final Duration LONG = Duration.ofMinutes(5);
 
-    private static Served server;
+    private static HttpTestServer server;
 
     @BeforeAll
     static void start() {
-        server = new Served();
+        server = new HttpTestServer();
     }
 
     @AfterAll

@@ -45,12 +45,12 @@ import org.snakeyaml.engine.v2.events.NodeEvent;
 class OpenApiTest {
     private static final Set<String> METHODS = Set.of("get", "put", "post", "delete", "patch", "head", "options");
 
-    private static Served server;
+    private static HttpTestServer server;
     private static JsonObject document;
 
     @BeforeAll
     static void start() {
-        server = new Served();
+        server = new HttpTestServer();
         server.byHttp1(); // Java 17's client misreads some long answers to the request by which it asks for HTTP/2
         document = load(server.get("/openapi.yaml").body());
     }
@@ -91,7 +91,7 @@ class OpenApiTest {
                     .toCompletionStage()
                     .toCompletableFuture()
                     .join();
-            assertThat(read.operations()).hasSameSizeAs(Operations.ALL);
+            assertThat(read.operations()).hasSameSizeAs(ApiOperations.ALL);
         } catch (CompletionException e) {
             String place = Stream.<Throwable>iterate(e.getCause(), Objects::nonNull, Throwable::getCause)
                     .map(Throwable::getMessage)
@@ -131,7 +131,7 @@ class OpenApiTest {
                             method.toUpperCase(Locale.ROOT) + " " + path,
                             queryParameters(item, item.getJsonObject(method))));
         }
-        Map<String, Set<String>> served = Operations.ALL.stream()
+        Map<String, Set<String>> served = ApiOperations.ALL.stream()
                 .collect(Collectors.toMap(
                         e -> e.method() + " " + e.template(),
                         e -> new TreeSet<>(e.query()),
@@ -157,7 +157,7 @@ class OpenApiTest {
             }
         }
         assertThat(described)
-                .isEqualTo(Operations.ALL.stream()
+                .isEqualTo(ApiOperations.ALL.stream()
                         .filter(Endpoint::administrative)
                         .map(e -> e.method() + " " + e.template())
                         .collect(Collectors.toCollection(TreeSet::new)));
@@ -360,6 +360,7 @@ class OpenApiTest {
         assertThat(content)
                 .as("%s %s answers %s with %s", method, template, status, type)
                 .isNotNull();
-        Schema.check(OpenApiTest::resolve, content.getJsonObject("schema"), new JsonObject(response.body()), template);
+        OpenApiSchema.check(
+                OpenApiTest::resolve, content.getJsonObject("schema"), new JsonObject(response.body()), template);
     }
 }

@@ -1,7 +1,7 @@
 package io.latchkey.server.http;
 
-import static io.latchkey.server.http.Served.bytes;
-import static io.latchkey.server.http.Served.json;
+import static io.latchkey.server.http.HttpTestServer.bytes;
+import static io.latchkey.server.http.HttpTestServer.json;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -26,13 +26,13 @@ import org.junit.jupiter.api.Test;
 class PlainClientTest {
     private static final String KEY = "/api/v1/namespaces/app/keys/";
 
-    private Served server;
+    private HttpTestServer server;
     private int clientPort;
     private ZooKeeper zk;
 
     @BeforeEach
     void start() throws Exception {
-        server = new Served();
+        server = new HttpTestServer();
         clientPort = server.clientPort();
         CountDownLatch connected = new CountDownLatch(1);
         zk = new ZooKeeper("127.0.0.1:" + clientPort, 40_000, event -> {
@@ -52,7 +52,7 @@ class PlainClientTest {
 
     @Test
     void its_writes_are_versions_with_an_author_and_events() throws Exception {
-        try (Events events = Events.open(server, "app", "")) {
+        try (EventStreamReader events = EventStreamReader.open(server, "app", "")) {
             zk.create("/config/app/plain", bytes("one"), Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
             assertThat(events.next().data().getString("value")).isEqualTo("one");
             zk.addAuthInfo("digest", bytes("ann:secret"));

@@ -16,11 +16,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PlainHttpTest {
     private static final String KEYS = "/api/v1/namespaces/plain/keys/";
 
-    private static Served server;
+    private static HttpTestServer server;
 
     @BeforeAll
     static void start() {
-        server = new Served();
+        server = new HttpTestServer();
         server.byHttp1();
         assertThat(server.put(KEYS + "db/url", "jdbc:中").statusCode()).isEqualTo(201);
     }

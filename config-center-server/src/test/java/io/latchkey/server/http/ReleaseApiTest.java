@@ -1,6 +1,6 @@
 package io.latchkey.server.http;
 
-import static io.latchkey.server.http.Served.json;
+import static io.latchkey.server.http.HttpTestServer.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.server.config.HistoryLimits;
@@ -23,11 +23,11 @@ import org.junit.jupiter.api.Test;
 class ReleaseApiTest {
     private static final String API = "/api/v1/namespaces/";
 
-    private static Served server;
+    private static HttpTestServer server;
 
     @BeforeAll
     static void start() {
-        server = new Served();
+        server = new HttpTestServer();
     }
 
     @AfterAll
@@ -160,7 +160,7 @@ class ReleaseApiTest {
     void the_history_says_when_it_does_not_reach_back() {
         ScriptedEngine forgetful = new ScriptedEngine(new HistoryLimits(2, 1_000, 1));
         forgetful.serve();
-        try (HttpPart small = new HttpPart(HttpPart.USUAL, forgetful)) {
+        try (StandaloneHttpServer small = new StandaloneHttpServer(StandaloneHttpServer.USUAL, forgetful)) {
             for (int i = 1; i <= 4; i++) {
                 small.publish("n", "a", "v" + i);
             }

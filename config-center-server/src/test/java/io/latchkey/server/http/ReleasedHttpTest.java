@@ -1,6 +1,6 @@
 package io.latchkey.server.http;
 
-import io.latchkey.testing.api.Released;
+import io.latchkey.testing.api.ApiBaseline;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class ReleasedHttpTest {
     @Test
     void nothing_that_was_released_is_gone() throws IOException {
-        Released.check("http", new Offer(Path.of("src/main/resources/openapi.yaml")).lines);
+        ApiBaseline.check("http", new Offer(Path.of("src/main/resources/openapi.yaml")).lines);
     }
 
     /** What a document describes: a line for each operation, parameter and field. */
@@ -53,7 +53,7 @@ class ReleasedHttpTest {
                 String name = parameter.getString("in") + " " + parameter.getString("name");
                 lines.add(operation + " with " + name);
                 if (parameter.getBoolean("required", false)) {
-                    lines.add(operation + Released.NEEDS + name);
+                    lines.add(operation + ApiBaseline.NEEDS + name);
                 }
             }
         }
@@ -86,7 +86,8 @@ class ReleasedHttpTest {
             });
             if (asked) {
                 lines.add(at);
-                schema.getJsonArray("required", new JsonArray()).forEach(name -> lines.add(at + Released.NEEDS + name));
+                schema.getJsonArray("required", new JsonArray())
+                        .forEach(name -> lines.add(at + ApiBaseline.NEEDS + name));
             }
         }
 

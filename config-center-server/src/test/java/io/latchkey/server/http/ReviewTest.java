@@ -1,6 +1,6 @@
 package io.latchkey.server.http;
 
-import static io.latchkey.server.http.Served.json;
+import static io.latchkey.server.http.HttpTestServer.json;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Drafts, who may see and publish them, and namespaces where somebody else has to approve them first. */
-class ReviewTest extends WithUsers {
+class ReviewTest extends AuthenticatedServerTestBase {
     private static final String API = "/api/v1/namespaces/";
 
     private String amy;

@@ -2,7 +2,7 @@ package io.latchkey.server.http;
 
 import io.latchkey.server.config.HistoryLimits;
 import io.latchkey.server.config.ReleaseRule;
-import io.latchkey.server.config.Releases;
+import io.latchkey.server.config.ReleaseStore;
 import io.latchkey.server.config.RevisionRule;
 import io.latchkey.zab.core.Phase;
 import io.latchkey.zab.core.Role;
@@ -51,7 +51,7 @@ final class ScriptedEngine implements ZabServer {
     /** @param more rules for writes, beside those that keep the history */
     ScriptedEngine(HistoryLimits history, WriteRule... more) {
         preparer = new Preparer(
-                Stream.concat(Stream.of(more), Stream.of(new RevisionRule(history), new ReleaseRule(Releases.KEPT)))
+                Stream.concat(Stream.of(more), Stream.of(new RevisionRule(history), new ReleaseRule(ReleaseStore.KEPT)))
                         .toList());
     }
 

@@ -129,7 +129,7 @@ class SecretsInLogsTest {
         if (httpByTls) {
             settings.putAll(certificate.forHttp());
         }
-        try (Served server = new Served(settings)) {
+        try (HttpTestServer server = new HttpTestServer(settings)) {
             for (int port : List.of(server.port(), server.clientPort(), server.tlsPort())) {
                 wrong().forEach(what -> send(port, what));
             }

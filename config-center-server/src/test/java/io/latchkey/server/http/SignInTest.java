@@ -1,6 +1,6 @@
 package io.latchkey.server.http;
 
-import static io.latchkey.server.http.Served.json;
+import static io.latchkey.server.http.HttpTestServer.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.zab.tree.Request;
@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** How people and applications show who they are, and what ends when that does not count any more. */
-class SignInTest extends WithUsers {
+class SignInTest extends AuthenticatedServerTestBase {
     @Test
     void a_token_works_until_it_is_revoked() {
         JsonObject wish = new JsonObject().put("name", "billing-app").put("roles", new JsonArray(List.of("service")));

@@ -10,11 +10,11 @@ import org.junit.jupiter.api.Test;
 
 /** What the first page of the admin UI asks for. */
 class TimelineTest {
-    private static Served server;
+    private static HttpTestServer server;
 
     @BeforeAll
     static void start() {
-        server = new Served();
+        server = new HttpTestServer();
     }
 
     @AfterAll
@@ -23,7 +23,7 @@ class TimelineTest {
     }
 
     private static JsonArray events(int limit) {
-        return Served.json(server.get("/api/v1/cluster/timeline?limit=" + limit))
+        return HttpTestServer.json(server.get("/api/v1/cluster/timeline?limit=" + limit))
                 .getJsonArray("events");
     }
 
@@ -44,7 +44,7 @@ class TimelineTest {
 
     @Test
     void figures_have_as_many_numbers_of_each_kind() {
-        JsonObject figures = Served.json(server.get("/api/v1/cluster/figures"));
+        JsonObject figures = HttpTestServer.json(server.get("/api/v1/cluster/figures"));
         assertThat(figures.getInteger("stepMs")).isPositive();
         assertThat(figures.getJsonArray("commits"))
                 .hasSameSizeAs(figures.getJsonArray("sessions"))
@@ -69,7 +69,7 @@ class TimelineTest {
                                 "application/json")
                         .statusCode())
                 .isEqualTo(400);
-        assertThat(Served.json(server.get("/api/v1/namespaces")).getJsonArray("namespaces").stream()
+        assertThat(HttpTestServer.json(server.get("/api/v1/namespaces")).getJsonArray("namespaces").stream()
                         .map(JsonObject.class::cast)
                         .filter(one -> one.getString("name").equals("painted"))
                         .map(one -> one.getString("color")))

@@ -1,6 +1,6 @@
 package io.latchkey.server.http;
 
-import static io.latchkey.server.http.Served.json;
+import static io.latchkey.server.http.HttpTestServer.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.zab.tree.Acl;
@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** Somebody copies a znode with all that lies below it, and gets no more than he may read. */
-class TreeCopyTest extends WithUsers {
+class TreeCopyTest extends AuthenticatedServerTestBase {
     private static final long SESSION = 0x1_0000_0001L;
     private static final List<Acl> READ_ONLY = List.of(new Acl(Acl.READ, new Id("world", "anyone")));
 

@@ -88,7 +88,7 @@ class TypeScriptClientTest {
         runs("node", "node_modules/openapi-typescript/bin/cli.js", "../../" + DOCUMENT, "-o", "schema.d.ts");
         runs("node", "node_modules/typescript/bin/tsc", "-p", ".");
         runs("node", "out/library.js");
-        try (Served server = new Served()) {
+        try (HttpTestServer server = new HttpTestServer()) {
             server.clientPort(); // of which the commands tell
             runs("node", "out/program.js", "http://127.0.0.1:" + server.port());
         }

@@ -11,7 +11,8 @@ import org.junit.jupiter.api.Test;
 class WorkerIsolationTest {
     private static final String NS = "/api/v1/namespaces/";
 
-    private final HttpPart server = new HttpPart(HttpPart.USUAL, ScriptedEngine.serving());
+    private final StandaloneHttpServer server =
+            new StandaloneHttpServer(StandaloneHttpServer.USUAL, ScriptedEngine.serving());
     private final CompletableFuture<Void> release = new CompletableFuture<>();
 
     @AfterEach

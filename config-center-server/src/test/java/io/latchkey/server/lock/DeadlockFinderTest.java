@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.spi.ILoggingEvent;
-import io.latchkey.client.testing.LogOfClass;
+import io.latchkey.client.testing.LogCapture;
 import io.latchkey.protocol.EntryName;
-import io.latchkey.protocol.HeldMark;
+import io.latchkey.protocol.HeldLocksMarker;
 import io.latchkey.protocol.ZPath;
-import io.latchkey.server.lock.Deadlocks.Deadlock;
-import io.latchkey.server.lock.Deadlocks.Deadlock.Wait;
+import io.latchkey.server.lock.DeadlockRegistry.Deadlock;
+import io.latchkey.server.lock.DeadlockRegistry.Deadlock.Wait;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.CreateMode;
 import io.latchkey.zab.tree.DataTree;
@@ -27,7 +27,7 @@ class DeadlockFinderTest {
     private static final long CAT = 3;
     private static final long DAN = 4;
 
-    private final Followed locks = new Followed(ANN, BOB, CAT, DAN);
+    private final TrackedLockTree locks = new TrackedLockTree(ANN, BOB, CAT, DAN);
 
     private List<Deadlock> found() {
         return DeadlockFinder.find(
@@ -144,7 +144,7 @@ class DeadlockFinderTest {
 
     @Test
     void a_circle_counts_when_it_was_seen_twice_and_once_only() {
-        Deadlocks deadlocks = new Deadlocks();
+        DeadlockRegistry deadlocks = new DeadlockRegistry();
         locks.join(ANN, "a");
         locks.join(BOB, "b");
         locks.join(ANN, "b");
@@ -173,7 +173,7 @@ class DeadlockFinderTest {
         return locks.join(
                 session,
                 lock,
-                "1-" + HeldMark.of(List.of(locks.tree().node(held).czxid())) + "lock-");
+                "1-" + HeldLocksMarker.of(List.of(locks.tree().node(held).czxid())) + "lock-");
     }
 
     @Test
@@ -202,14 +202,14 @@ class DeadlockFinderTest {
 
     @Test
     void a_cycle_is_logged_once_and_only_a_certain_one_is_a_warning() {
-        Deadlocks deadlocks = new Deadlocks();
+        DeadlockRegistry deadlocks = new DeadlockRegistry();
         String a = locks.join(ANN, "a");
         String b = locks.join(BOB, "b");
-        try (LogOfClass log = new LogOfClass(Deadlocks.class)) {
+        try (LogCapture log = new LogCapture(DeadlockRegistry.class)) {
             for (int thread = 0; thread < 8; thread++) {
                 locks.join(ANN, "b");
                 locks.join(BOB, "a");
-                check(deadlocks, Deadlocks.PERSISTENT_CHECKS);
+                check(deadlocks, DeadlockRegistry.PERSISTENT_CHECKS);
             }
             assertThat(log.messages()).singleElement().asString().startsWith("possible deadlock: ");
             joinHolding(ANN, "b", a);
@@ -224,8 +224,8 @@ class DeadlockFinderTest {
 
     @Test
     void repeated_possible_cycles_of_the_same_sessions_are_logged_only_if_they_persist() {
-        Deadlocks deadlocks = new Deadlocks();
-        try (LogOfClass log = new LogOfClass(Deadlocks.class)) {
+        DeadlockRegistry deadlocks = new DeadlockRegistry();
+        try (LogCapture log = new LogCapture(DeadlockRegistry.class)) {
             locks.join(ANN, "a");
             locks.join(BOB, "b");
             locks.join(ANN, "b");
@@ -238,12 +238,12 @@ class DeadlockFinderTest {
             assertThat(log.messages()).hasSize(1);
             locks.join(BOB, "a");
             check(deadlocks, 2);
-            check(deadlocks, Deadlocks.PERSISTENT_CHECKS);
+            check(deadlocks, DeadlockRegistry.PERSISTENT_CHECKS);
             assertThat(log.messages()).hasSize(2);
         }
     }
 
-    private void check(Deadlocks deadlocks, long times) {
+    private void check(DeadlockRegistry deadlocks, long times) {
         for (long i = 0; i < times; i++) {
             deadlocks.see(found());
         }
@@ -290,7 +290,7 @@ class DeadlockFinderTest {
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
     void it_finds_a_circle_if_and_only_if_there_is_one(long seed) {
         Random random = new Random(seed);
-        Followed many = new Followed(1, 2, 3, 4, 5, 6);
+        TrackedLockTree many = new TrackedLockTree(1, 2, 3, 4, 5, 6);
         List<String> queues = new ArrayList<>();
         for (int i = 0; i < 12; i++) {
             many.submit(0, new Request.Create("/locks/l" + i, null, Acl.OPEN, CreateMode.PERSISTENT));

@@ -2,8 +2,8 @@ package io.latchkey.server.lock;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.latchkey.server.lock.LockFigures.End;
-import io.latchkey.server.lock.LockFigures.Top;
+import io.latchkey.server.lock.LockStats.End;
+import io.latchkey.server.lock.LockStats.Top;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.CreateMode;
 import io.latchkey.zab.tree.Request;
@@ -22,7 +22,7 @@ class LockTrackerTest {
     private static final long BOB = 2;
     private static final long CAT = 3;
 
-    private final Followed locks = new Followed(ANN, BOB, CAT);
+    private final TrackedLockTree locks = new TrackedLockTree(ANN, BOB, CAT);
 
     private long ended(End end) {
         return locks.figures().ended().get(end);
@@ -156,8 +156,8 @@ class LockTrackerTest {
             } else {
                 locks.join(session, lock);
             }
-            LockFigures followed = locks.figures();
-            LockFigures afresh = locks.afresh();
+            LockStats followed = locks.figures();
+            LockStats afresh = locks.afresh();
             assertThat(followed.held()).as("step %s", step).isEqualTo(afresh.held());
             assertThat(followed.waiting()).isEqualTo(afresh.waiting());
             assertThat(followed.inUse()).isEqualTo(afresh.inUse());
@@ -168,7 +168,7 @@ class LockTrackerTest {
                 assertThat(locks.tracker().waits.of(each)).isEqualTo(fresh.waits.of(each));
             }
         }
-        LockFigures end = locks.figures();
+        LockStats end = locks.figures();
         long ended = end.ended().values().stream().mapToLong(n -> n).sum();
         assertThat(end.atOnce() + end.afterWait()).isEqualTo(end.held() + ended);
     }

@@ -51,12 +51,12 @@ class FeatureLevelsTest {
 
     @Test
     void a_member_that_is_down_keeps_its_level_across_a_restart(@TempDir Path dir) {
-        MemberValuesFile.attach(dir.resolve("levels"), features.reported(), Runnable::run);
+        MemberReportedValuesFile.attach(dir.resolve("levels"), features.reported(), Runnable::run);
         features.reported().put(2, 2);
         features.reported().put(3, 3);
 
         FeatureLevels restarted = new FeatureLevels(1);
-        MemberValuesFile.attach(dir.resolve("levels"), restarted.reported(), Runnable::run);
+        MemberReportedValuesFile.attach(dir.resolve("levels"), restarted.reported(), Runnable::run);
 
         assertThat(restarted.level(THREE)).isEqualTo(2);
     }

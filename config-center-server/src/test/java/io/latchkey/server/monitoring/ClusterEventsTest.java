@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.latchkey.server.monitoring.ClusterEvents.ClusterEvent;
 import io.latchkey.server.monitoring.ClusterEvents.ClusterEvent.Kind;
 import io.latchkey.server.monitoring.ClusterEvents.Look;
-import io.latchkey.server.peer.PeerNews;
+import io.latchkey.server.peer.PeerGossip;
 import io.latchkey.server.peer.PeerStatus;
 import java.util.Arrays;
 import java.util.List;
@@ -75,7 +75,7 @@ class ClusterEventsTest {
     private final class Other {
         private final int id;
         private final ClusterEvents seen = new ClusterEvents();
-        private final EventExchange exchange = new EventExchange(PeerNews.NONE, seen);
+        private final ClusterEventGossip exchange = new ClusterEventGossip(PeerGossip.NONE, seen);
 
         private Other(int id) {
             this.id = id;

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Servers that join, leave and move while others go on: each pair has one link, whoever knows the other's address. */
-class ChangingPeersTest extends OnSockets {
+class ChangingPeersTest extends PeerSocketTestBase {
     private static final PeerCredentials TRUST = new PeerCredentials("blue", "right", null, false);
 
     @ParameterizedTest

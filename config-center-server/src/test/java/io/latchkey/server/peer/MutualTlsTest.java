@@ -2,7 +2,7 @@ package io.latchkey.server.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.latchkey.client.testing.LogOfClass;
+import io.latchkey.client.testing.LogCapture;
 import io.latchkey.client.testing.Waiting;
 import io.latchkey.server.security.tls.TestCertificate;
 import io.latchkey.server.security.tls.TestRevocations;
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Links under mutual TLS. */
-class MutualTlsTest extends OnSockets {
+class MutualTlsTest extends PeerSocketTestBase {
     private static final Predicate<String> REFUSED =
             line -> line.contains("does not trust the certificate presented to it");
 
@@ -122,7 +122,7 @@ class MutualTlsTest extends OnSockets {
         Path both = Files.writeString(
                 dir.resolve("both.crt"), Files.readString(ours.certificate()) + Files.readString(theirs.certificate()));
         PeerCredentials.Tls trusting = new PeerCredentials.Tls(ours.certificate(), ours.key(), both);
-        try (LogOfClass log = new LogOfClass(VertxPeerTransport.class)) {
+        try (LogCapture log = new LogCapture(VertxPeerTransport.class)) {
             start(config(1, trusting("theirs", "theirs"), 1, 2), new RecordingListener());
             start(config(2, new PeerCredentials("blue", null, trusting, false), 1, 2), new RecordingListener());
             Predicate<String> dialed = line -> line.contains("server 1 at " + address(1));

@@ -7,7 +7,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
-import io.latchkey.server.common.QuietLog;
+import io.latchkey.server.common.RateLimitedLogger;
 import io.latchkey.server.peer.HandshakeMessage.Refusal;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -121,7 +121,7 @@ class PeerFormatsTest {
 
     @Test
     void sealed_frames_are_cut_and_checked_wherever_the_stream_is_cut() throws ProtocolException {
-        FrameSeal out = FrameSeal.with(nonce(9));
+        FrameMac out = FrameMac.with(nonce(9));
         ByteBuf stream = Unpooled.buffer();
         List<byte[]> frames = List.of(new byte[0], new byte[] {1}, new byte[300]);
         for (byte[] frame : frames) {
@@ -129,7 +129,7 @@ class PeerFormatsTest {
         }
         for (int part = 1; part <= stream.readableBytes(); part++) {
             FrameDecoder decoder = new FrameDecoder(0);
-            decoder.limit(300, 0, FrameSeal.with(nonce(9)));
+            decoder.limit(300, 0, FrameMac.with(nonce(9)));
             List<byte[]> seen = new ArrayList<>();
             for (int at = 0; at < stream.readableBytes(); at += part) {
                 decoder.feed(stream.slice(at, Math.min(part, stream.readableBytes() - at)), collecting(seen));
@@ -137,7 +137,7 @@ class PeerFormatsTest {
             assertThat(seen).usingRecursiveComparison().isEqualTo(frames);
         }
         FrameDecoder decoder = new FrameDecoder(0);
-        decoder.limit(300, 0, FrameSeal.with(nonce(9)));
+        decoder.limit(300, 0, FrameMac.with(nonce(9)));
         assertThatThrownBy(() -> decoder.feed(Unpooled.buffer().writeInt(3), collecting(new ArrayList<>())))
                 .hasMessageContaining("no authentication code");
     }
@@ -172,26 +172,26 @@ class PeerFormatsTest {
         byte[] first = "first".getBytes(StandardCharsets.UTF_8);
         byte[] second = "second".getBytes(StandardCharsets.UTF_8);
         byte[] key = nonce(9);
-        FrameSeal out = FrameSeal.with(key);
+        FrameMac out = FrameMac.with(key);
         byte[] one = out.seal(first, false);
         byte[] two = out.seal(second, false);
-        FrameSeal in = FrameSeal.with(key);
+        FrameMac in = FrameMac.with(key);
         in.check(first, false, one);
         in.check(second, false, two);
 
-        refused(FrameSeal.with(key), second, false, two);
-        FrameSeal repeated = FrameSeal.with(key);
+        refused(FrameMac.with(key), second, false, two);
+        FrameMac repeated = FrameMac.with(key);
         repeated.check(first, false, one);
         refused(repeated, first, false, one);
         byte[] changed = first.clone();
         changed[0] ^= 1;
-        refused(FrameSeal.with(key), changed, false, one);
-        refused(FrameSeal.with(key), Arrays.copyOf(first, 3), false, one);
-        refused(FrameSeal.with(nonce(8)), first, false, one);
-        refused(FrameSeal.with(key), first, true, one);
+        refused(FrameMac.with(key), changed, false, one);
+        refused(FrameMac.with(key), Arrays.copyOf(first, 3), false, one);
+        refused(FrameMac.with(nonce(8)), first, false, one);
+        refused(FrameMac.with(key), first, true, one);
     }
 
-    private static void refused(FrameSeal seal, byte[] frame, boolean isStatus, byte[] checkValue) {
+    private static void refused(FrameMac seal, byte[] frame, boolean isStatus, byte[] checkValue) {
         assertThatThrownBy(() -> seal.check(frame, isStatus, checkValue)).isInstanceOf(ProtocolException.class);
     }
 
@@ -228,7 +228,7 @@ class PeerFormatsTest {
         ListAppender<ILoggingEvent> lines = new ListAppender<>();
         lines.start();
         logger.addAppender(lines);
-        QuietLog log = new QuietLog(logger, () -> now[0]);
+        RateLimitedLogger log = new RateLimitedLogger(logger, () -> now[0]);
         log.warn("a", "first");
         log.warn("a", "second");
         log.warn("a", "third");

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** Two servers, or one and somebody who only pretends, on real sockets. */
-class VertxPeerTransportTest extends OnSockets {
+class VertxPeerTransportTest extends PeerSocketTestBase {
     @Test
     void each_pair_gets_one_link_whoever_starts_first() throws Exception {
         RecordingListener one = new RecordingListener();

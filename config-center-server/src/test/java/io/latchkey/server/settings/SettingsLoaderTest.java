@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.latchkey.server.ServerConfig;
 import io.latchkey.server.http.support.AdminKey;
-import io.latchkey.server.http.support.OtherCenters;
-import io.latchkey.server.http.support.OtherClusters;
-import io.latchkey.server.membership.ServerEntry;
+import io.latchkey.server.http.support.CompatConfig;
+import io.latchkey.server.http.support.RemoteClusters;
+import io.latchkey.server.membership.MemberSpec;
 import io.latchkey.server.peer.PeerAddress;
 import io.latchkey.server.peer.PeerCredentials;
-import io.latchkey.server.security.tls.PortTls;
+import io.latchkey.server.security.tls.ServerTls;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,7 +53,7 @@ class SettingsLoaderTest {
         throw new AssertionError("this should be refused: " + text);
     }
 
-    private static Map<Integer, ServerEntry> serversOf(String text) throws Exception {
+    private static Map<Integer, MemberSpec> serversOf(String text) throws Exception {
         return Objects.requireNonNull(SettingsLoader.load(null, Map.of("LATCHKEY_PEERS_SERVERS", text), Map.of())
                 .find(Settings.PEERS_SERVERS));
     }
@@ -85,8 +85,8 @@ class SettingsLoaderTest {
         assertThat(config.http().address()).isEqualTo("127.0.0.1");
         assertThat(config.http().port()).isEqualTo(8080);
         assertThat(config.http().adminKey()).isNull();
-        assertThat(config.http().clientsOf()).isEqualTo(OtherCenters.NONE);
-        assertThat(config.http().beside()).isEqualTo(OtherClusters.NONE);
+        assertThat(config.http().clientsOf()).isEqualTo(CompatConfig.NONE);
+        assertThat(config.http().beside()).isEqualTo(RemoteClusters.NONE);
         assertThat(config.settings().get(Settings.HTTP_ENABLED)).isTrue();
         assertThat(config.settings().get(Settings.HTTP_ADMIN_KEY_REQUIRED)).isTrue();
         assertThat(config.settings().find(Settings.HTTP_HEALTH_PORT)).isNull();
@@ -288,7 +288,7 @@ class SettingsLoaderTest {
         Path secret = file("marked", "\uFEFFhush hush hush hush\r\n");
         assertThat(yaml("http: {adminKeyFile: " + secret + "}").http().adminKey())
                 .isEqualTo(new AdminKey("hush hush hush hush"));
-        PortTls.Config tls = yaml("http: {tlsCertificate: " + file("store", "any") + ", tlsPasswordFile: " + secret
+        ServerTls.Config tls = yaml("http: {tlsCertificate: " + file("store", "any") + ", tlsPasswordFile: " + secret
                         + "}")
                 .protection()
                 .http();

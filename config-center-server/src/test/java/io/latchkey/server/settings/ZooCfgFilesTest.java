@@ -3,10 +3,10 @@ package io.latchkey.server.settings;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.server.ServerConfig;
-import io.latchkey.server.membership.ServerEntry;
+import io.latchkey.server.membership.MemberSpec;
 import io.latchkey.server.peer.PeerAddress;
 import io.latchkey.server.zk.ZkConfig;
-import io.latchkey.server.zk.ZkRules;
+import io.latchkey.server.zk.ZkFeatureFlags;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -78,7 +78,7 @@ class ZooCfgFilesTest {
                         Set.of("srvr", "mntr"),
                         clients.loops(),
                         clients.limits(),
-                        ZkRules.DEFAULT,
+                        ZkFeatureFlags.DEFAULT,
                         clients.settings()));
         assertThat(config.settings().get(Settings.ENGINE_INIT_LIMIT_MS)).isEqualTo(10_000);
         assertThat(config.settings().get(Settings.ENGINE_SYNC_LIMIT_MS)).isEqualTo(5_000);
@@ -148,10 +148,10 @@ class ZooCfgFilesTest {
                 weight.3=0
                 """.formatted(data));
         assertThat(config.servers())
-                .containsEntry(1, ServerEntry.parse("a:2888"))
-                .containsEntry(2, ServerEntry.parse("b:2888 weight=2"))
-                .containsEntry(3, ServerEntry.parse("c:2888 weight=0 clients=2191"))
-                .containsEntry(4, ServerEntry.parse("d:2888 observer clients=10.0.0.4:2181"));
+                .containsEntry(1, MemberSpec.parse("a:2888"))
+                .containsEntry(2, MemberSpec.parse("b:2888 weight=2"))
+                .containsEntry(3, MemberSpec.parse("c:2888 weight=0 clients=2191"))
+                .containsEntry(4, MemberSpec.parse("d:2888 observer clients=10.0.0.4:2181"));
         assertThat(config.clients().port()).isEqualTo(2181);
         assertThat(config.clients().address()).isEqualTo("10.0.0.4");
     }

@@ -1,9 +1,9 @@
 package io.latchkey.server.zk;
 
-import io.latchkey.client.testing.Bench;
+import io.latchkey.client.testing.ClientTestBed;
 import io.latchkey.client.testing.TestServer;
-import io.latchkey.server.lock.LockWatch;
-import io.latchkey.server.membership.EnsembleMembers;
+import io.latchkey.server.lock.LockMonitor;
+import io.latchkey.server.membership.ClusterMembers;
 import io.latchkey.zab.runtime.EngineConfig;
 import io.latchkey.zab.runtime.ZabServer;
 import io.latchkey.zab.runtime.engine.Recorder;
@@ -46,9 +46,9 @@ public final class BenchNode implements TestServer {
                 "127.0.0.1",
                 port,
                 1,
-                Bench.TICK_MILLIS,
-                2 * Bench.TICK_MILLIS,
-                (int) Bench.STEADY.toMillis(),
+                ClientTestBed.TICK_MILLIS,
+                2 * ClientTestBed.TICK_MILLIS,
+                (int) ClientTestBed.STEADY.toMillis(),
                 0,
                 ZkConfig.FRAME_BYTES_MAX,
                 null,
@@ -64,7 +64,7 @@ public final class BenchNode implements TestServer {
                         node.vertx(),
                         config(port),
                         node.engine(),
-                        new EnsembleMembers(TestNode.engineConfig().zab().quorum()))
+                        new ClusterMembers(TestNode.engineConfig().zab().quorum()))
                 .toCompletionStage()
                 .toCompletableFuture());
     }
@@ -106,9 +106,10 @@ public final class BenchNode implements TestServer {
     }
 
     /** Begins to watch over all locks, as a whole node does. */
-    public LockWatch watchLocks() {
-        return TestNode.await(
-                LockWatch.start(node.vertx(), node.engine()).toCompletionStage().toCompletableFuture());
+    public LockMonitor watchLocks() {
+        return TestNode.await(LockMonitor.start(node.vertx(), node.engine())
+                .toCompletionStage()
+                .toCompletableFuture());
     }
 
     /** A figure of those that the word mntr tells. */

@@ -59,7 +59,7 @@ record Command(int client, int type, Record... body) {
         return op != null && WRITES.contains(op) && err != MARSHALLING_ERROR;
     }
 
-    String tell(Side side, RawClient.Reply reply) {
+    String tell(ConformanceTarget side, RawClient.Reply reply) {
         OpCode op = OpCode.of(type);
         if (op == null) {
             return "body of " + reply.body().length;
@@ -108,7 +108,7 @@ record Command(int client, int type, Record... body) {
         return sorted.toString();
     }
 
-    private static String tell(Side side, OpResult result) {
+    private static String tell(ConformanceTarget side, OpResult result) {
         String type = "\n      " + result.getType() + " ";
         if (result instanceof OpResult.CreateResult r) {
             return type + r.getPath() + (r.getStat() == null ? "" : side.tell(r.getStat()));

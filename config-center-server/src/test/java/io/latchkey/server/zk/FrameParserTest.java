@@ -65,7 +65,7 @@ class FrameParserTest {
             long before = allocator.metric().usedHeapMemory();
             p.add(Unpooled.buffer().writeInt(length));
             assertThatThrownBy(() -> p.next(reader))
-                    .isInstanceOf(MalformedRequest.class)
+                    .isInstanceOf(MalformedRequestException.class)
                     .hasMessageContaining("Len error " + length + ": a request must not exceed 1000 bytes");
             assertThat(allocator.metric().usedHeapMemory()).isEqualTo(before);
         }

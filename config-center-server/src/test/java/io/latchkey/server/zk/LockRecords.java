@@ -84,7 +84,7 @@ final class LockRecords {
         });
     }
 
-    /** Follows keys, see FollowRequest of the lock client. */
+    /** Follows keys, see SubscribeRequest of the lock client. */
     static Record follow(int id, String path, long held, String application) {
         return new Written(out -> {
             out.writeInt(id, "id");

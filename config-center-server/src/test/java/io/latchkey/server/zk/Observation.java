@@ -45,7 +45,7 @@ record Observation(
             clients = Math.max(clients, command.client() + 1);
         }
         StringBuilder all = new StringBuilder();
-        try (Side side = new Side(port, clients)) {
+        try (ConformanceTarget side = new ConformanceTarget(port, clients)) {
             for (int step = 1; step <= commands.length; step++) {
                 all.append("\n  step ").append(step).append(", ").append(commands[step - 1]);
                 all.append("\n    ").append(side.play(step, commands[step - 1]));

@@ -11,8 +11,8 @@ import io.latchkey.server.config.ConfigWrite;
 import io.latchkey.server.config.HistoryLimits;
 import io.latchkey.server.config.Reviewers;
 import io.latchkey.server.config.RevisionRule;
-import io.latchkey.server.delivery.Audience;
 import io.latchkey.server.delivery.GrayRelease;
+import io.latchkey.server.delivery.GrayTargeting;
 import io.latchkey.server.delivery.GrayWrite;
 import io.latchkey.zab.runtime.ZabServer.ReplyTo;
 import io.latchkey.zab.runtime.ZabServer.Subscriber;
@@ -244,7 +244,7 @@ class PushTest {
     @Test
     void who_was_away_while_a_gray_release_ended_has_none_of_its_values() throws Exception {
         create("/config/shop/a", "1");
-        Audience here = new Audience(Map.of(), List.of("127.0.0.1"), Audience.ALL);
+        GrayTargeting here = new GrayTargeting(Map.of(), List.of("127.0.0.1"), GrayTargeting.ALL);
         ConfigKey key = new ConfigKey("shop", "a");
         List<GrayRelease.Item> other =
                 List.of(new GrayRelease.Item(key, "2".getBytes(StandardCharsets.UTF_8), GrayRelease.Item.ANY));

@@ -89,7 +89,7 @@ final class QuotaRequests {
         assertThat(used.get(1)).isEqualTo(used.get(0));
     }
 
-    static void compare(BothServers servers) throws IOException {
+    static void compare(ConformanceServers servers) throws IOException {
         try (RawClient theirs = RawClient.opened(servers.stockPort());
                 RawClient ours = RawClient.opened(servers.ourPort())) {
             new QuotaRequests(List.of(theirs, ours)).changeAndCompare();

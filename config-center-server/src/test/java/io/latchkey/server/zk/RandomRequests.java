@@ -16,9 +16,9 @@ final class RandomRequests {
 
     private RandomRequests() {}
 
-    static void compare(BothServers servers, long seed) throws IOException {
-        try (Side theirs = new Side(servers.stockPort(), CLIENTS);
-                Side ours = new Side(servers.ourPort(), CLIENTS)) {
+    static void compare(ConformanceServers servers, long seed) throws IOException {
+        try (ConformanceTarget theirs = new ConformanceTarget(servers.stockPort(), CLIENTS);
+                ConformanceTarget ours = new ConformanceTarget(servers.ourPort(), CLIENTS)) {
             Random random = new Random(seed);
             Commands commands = new Commands(random);
             Deque<String> history = new ArrayDeque<>();

@@ -2,8 +2,8 @@ package io.latchkey.server.zk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.latchkey.protocol.Extension;
 import io.latchkey.protocol.OpCode;
+import io.latchkey.protocol.ProtocolExtension;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -89,7 +89,7 @@ final class RawClient implements AutoCloseable {
         frame.writeBytes(Records.bytes(
                 new ConnectRequest(0, lastZxid, TestNode.PATIENT_SESSION_MS, sessionId, password, false)));
         DataOutputStream more = new DataOutputStream(frame);
-        more.writeInt(Extension.MAGIC);
+        more.writeInt(ProtocolExtension.MAGIC);
         for (int value : extension) {
             more.writeInt(value);
         }

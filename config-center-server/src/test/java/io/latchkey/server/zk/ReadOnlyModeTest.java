@@ -29,7 +29,7 @@ class ReadOnlyModeTest {
 
     @BeforeEach
     void start() {
-        ZkRules rules = new ZkRules(true, false, true, true, 0);
+        ZkFeatureFlags rules = new ZkFeatureFlags(true, false, true, true, 0);
         node = TestNode.start(TestNode.config().withRules(rules), engine -> {
             server = new OtherRoleServer(engine);
             return server;

@@ -2,16 +2,16 @@ package io.latchkey.server.zk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.latchkey.protocol.Extension;
 import io.latchkey.protocol.OpCode;
+import io.latchkey.protocol.ProtocolExtension;
 import io.latchkey.zab.core.Zxid;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.CreateMode;
 import io.latchkey.zab.tree.DataTree;
-import io.latchkey.zab.tree.NewBeginning;
 import io.latchkey.zab.tree.Preparer;
 import io.latchkey.zab.tree.Request;
-import io.latchkey.zab.tree.Restoration;
+import io.latchkey.zab.tree.RestoreMarker;
+import io.latchkey.zab.tree.RestoredTreeFactory;
 import io.latchkey.zab.tree.Submission;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -27,7 +27,7 @@ class ReplacedDataTest {
     private static final int FOLLOWING = 4;
     private static final long SAVED = 7L << 32 | 30;
     private static final long SEEN = 7L << 32 | 40;
-    private static final long EPOCH = 7 + NewBeginning.EPOCHS_AHEAD;
+    private static final long EPOCH = 7 + RestoreMarker.EPOCHS_AHEAD;
 
     private static DataTree saved() {
         DataTree tree = DataTree.empty();
@@ -43,7 +43,7 @@ class ReplacedDataTest {
     }
 
     private static TestNode restored() throws IOException {
-        DataTree tree = new Restoration(List.of()).of(saved(), Zxid.of(EPOCH, 1), List.of());
+        DataTree tree = new RestoredTreeFactory(List.of()).of(saved(), Zxid.of(EPOCH, 1), List.of());
         return TestNode.startWith(tree, EPOCH + 5);
     }
 
@@ -59,7 +59,7 @@ class ReplacedDataTest {
     /** It was at a Latchkey whose place ZooKeeper's data have taken. */
     @Test
     void who_follows_keys_that_were_imported_gets_all_of_them() throws IOException {
-        try (TestNode node = TestNode.startWith(NewBeginning.of(saved()), EPOCH)) {
+        try (TestNode node = TestNode.startWith(RestoreMarker.of(saved()), EPOCH)) {
             expectAllAgain(node, SAVED);
         }
     }
@@ -71,7 +71,8 @@ class ReplacedDataTest {
             assertThat(client.read().err()).isZero();
             ByteBuffer push = ByteBuffer.wrap(client.read().body());
             assertThat(push.getInt()).as("id").isEqualTo(1);
-            assertThat(push.getInt()).isEqualTo(Extension.FIRST | Extension.LAST | Extension.REPLACED);
+            assertThat(push.getInt())
+                    .isEqualTo(ProtocolExtension.FIRST | ProtocolExtension.LAST | ProtocolExtension.REPLACED);
             assertThat(push.getInt()).as("keys").isEqualTo(2);
         }
     }
@@ -105,7 +106,7 @@ class ReplacedDataTest {
                 .prepare(saved(), SAVED + 1, 1, 1, 1, Submission.ofServer(open))
                 .applied()
                 .tree();
-        try (TestNode node = TestNode.startWith(NewBeginning.of(tree), EPOCH);
+        try (TestNode node = TestNode.startWith(RestoreMarker.of(tree), EPOCH);
                 RawClient behind = new RawClient(node.port());
                 RawClient ahead = new RawClient(node.port())) {
             RawClient.opened(node.port()).close(); // behind what the leader does first

@@ -1,6 +1,6 @@
 package io.latchkey.server.zk;
 
-import io.latchkey.server.membership.EnsembleMembers;
+import io.latchkey.server.membership.ClusterMembers;
 import io.latchkey.zab.codec.TreeFormat;
 import io.latchkey.zab.core.QuorumConfig;
 import io.latchkey.zab.core.ZabConfig;
@@ -69,7 +69,7 @@ public final class TestNode implements AutoCloseable {
                         vertx,
                         config,
                         asSeen.apply(engine),
-                        new EnsembleMembers(engineConfig.zab().quorum()))
+                        new ClusterMembers(engineConfig.zab().quorum()))
                 .toCompletionStage()
                 .toCompletableFuture());
     }

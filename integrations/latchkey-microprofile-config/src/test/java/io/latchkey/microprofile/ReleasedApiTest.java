@@ -1,7 +1,7 @@
 package io.latchkey.microprofile;
 
+import io.latchkey.testing.api.ApiBaseline;
 import io.latchkey.testing.api.PublicApi;
-import io.latchkey.testing.api.Released;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
@@ -9,6 +9,6 @@ import org.junit.jupiter.api.Test;
 class ReleasedApiTest {
     @Test
     void nothing_that_was_released_is_gone() {
-        Released.check("microprofile-config", PublicApi.of(Path.of("target/classes"), "io.latchkey.microprofile"));
+        ApiBaseline.check("microprofile-config", PublicApi.of(Path.of("target/classes"), "io.latchkey.microprofile"));
     }
 }

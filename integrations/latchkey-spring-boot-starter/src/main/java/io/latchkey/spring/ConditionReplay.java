@@ -46,7 +46,7 @@ final class ConditionReplay {
      * replayed conditions account for.
      */
     void replay(
-            Round round,
+            ReconciliationRound round,
             PropertyChanges changes,
             Set<ConfigurationPropertyName> changed,
             BiConsumer<Set<ConfigurationPropertyName>, String> onDifferent) {
@@ -67,7 +67,7 @@ final class ConditionReplay {
         changed.removeAll(explained);
     }
 
-    private static boolean isSame(Decision decision, Round round) {
+    private static boolean isSame(Decision decision, ReconciliationRound round) {
         try {
             return round.reads.inspect(
                     decision.lookups(),
@@ -81,7 +81,7 @@ final class ConditionReplay {
         }
     }
 
-    private static List<Decision> load(Round round) {
+    private static List<Decision> load(ReconciliationRound round) {
         List<Decision> found = new ArrayList<>();
         MetadataReaderFactory readers = new CachingMetadataReaderFactory(round.context.getClassLoader());
         ConditionEvaluationReport.get(round.context.getBeanFactory())

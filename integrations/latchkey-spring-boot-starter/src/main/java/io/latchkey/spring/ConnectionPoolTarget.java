@@ -88,7 +88,7 @@ final class ConnectionPoolTarget implements RefreshTarget, PropertiesBeanTarget.
     }
 
     @Override
-    public @Nullable String blocker(PropertiesBeanTarget bean, PropertySlot slot, Round round) {
+    public @Nullable String blocker(PropertiesBeanTarget bean, PropertySlot slot, ReconciliationRound round) {
         if (CREDENTIALS.contains(nameOf(slot))) {
             return isAddressWaiting(round)
                     ? "the address of pool '" + record.name + "' has also changed, so it keeps its credentials"
@@ -100,7 +100,7 @@ final class ConnectionPoolTarget implements RefreshTarget, PropertiesBeanTarget.
     }
 
     /** A pool's own reads during creation, such as a {@code @Value} parameter, may also have supplied its address. */
-    private boolean isAddressWaiting(Round round) {
+    private boolean isAddressWaiting(ReconciliationRound round) {
         PropertyChanges changes = round.since(record.snapshot());
         return !changes.affecting(record.direct).isEmpty()
                 || record.expressions.stream()
@@ -121,7 +121,7 @@ final class ConnectionPoolTarget implements RefreshTarget, PropertiesBeanTarget.
     }
 
     @Override
-    public void prepare(Round round) {
+    public void prepare(ReconciliationRound round) {
         if (hikari != null) {
             round.write(() -> {
                 if (origin != null && !isSetOnPool(USERNAME, round)) {
@@ -136,7 +136,7 @@ final class ConnectionPoolTarget implements RefreshTarget, PropertiesBeanTarget.
     }
 
     /** Returns whether a property of the pool itself, such as {@code spring.datasource.hikari.password}, applies. */
-    private boolean isSetOnPool(String credential, Round round) {
+    private boolean isSetOnPool(String credential, ReconciliationRound round) {
         if (own == null) {
             return false;
         }

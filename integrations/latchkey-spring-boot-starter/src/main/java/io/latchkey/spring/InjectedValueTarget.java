@@ -56,7 +56,8 @@ final class InjectedValueTarget implements RefreshTarget {
     }
 
     /** Returns the injection points of a bean. {@code creator} is its constructor or factory method, if known. */
-    static List<InjectedValueTarget> of(BeanRecord record, Class<?> type, @Nullable Executable creator, Round round) {
+    static List<InjectedValueTarget> of(
+            BeanRecord record, Class<?> type, @Nullable Executable creator, ReconciliationRound round) {
         List<InjectedValueTarget> targets = new ArrayList<>();
         ReflectionUtils.doWithFields(type, field -> {
             String text = textOf(MergedAnnotations.from(field));
@@ -105,7 +106,7 @@ final class InjectedValueTarget implements RefreshTarget {
     }
 
     /** Learns the inputs. The startup reads of a writable field no longer count as one-time reads of the bean. */
-    private void takeOverReads(Round round) {
+    private void takeOverReads(ReconciliationRound round) {
         try {
             round.reads.trace(lookups, () -> round.context.getBeanFactory().resolveEmbeddedValue(text));
             if (field != null && isSpel() && text.contains("environment")) {
@@ -138,12 +139,12 @@ final class InjectedValueTarget implements RefreshTarget {
         return found;
     }
 
-    private @Nullable Object resolve(Round round) {
+    private @Nullable Object resolve(ReconciliationRound round) {
         return round.reads.trace(lookups, () -> round.context.getBeanFactory().resolveDependency(point, record.name));
     }
 
     @Override
-    public void prepare(Round round) {
+    public void prepare(ReconciliationRound round) {
         if (field != null) {
             record.refreshable.addAll(lookups);
         }
@@ -169,7 +170,7 @@ final class InjectedValueTarget implements RefreshTarget {
                         + " of bean '" + record.displayName() + "'");
     }
 
-    private void write(Supplier<@Nullable Object> desired, Round round) {
+    private void write(Supplier<@Nullable Object> desired, ReconciliationRound round) {
         Object instance = record.instance;
         if (field != null && instance != null) {
             try {

@@ -29,21 +29,21 @@ class LockBeansConfiguration {
     }
 
     @Bean
-    Candidate latchkeyCandidate(
+    ElectionLifecycle latchkeyCandidate(
             Elections elections,
             LockClients clients,
             ApplicationEventPublisher events,
-            Candidate.Handover handover,
+            ElectionLifecycle.Handover handover,
             Environment environment) {
         Duration stopTimeout = Binder.get(environment)
                 .bind("spring.lifecycle.timeout-per-shutdown-phase", Duration.class)
                 .orElseGet(() -> Duration.ofSeconds(30));
-        return new Candidate(elections, clients, events, handover, stopTimeout);
+        return new ElectionLifecycle(elections, clients, events, handover, stopTimeout);
     }
 
     @Bean
-    Candidate.Handover latchkeyLeadershipHandover() {
-        return new Candidate.Handover();
+    ElectionLifecycle.Handover latchkeyLeadershipHandover() {
+        return new ElectionLifecycle.Handover();
     }
 
     @Bean

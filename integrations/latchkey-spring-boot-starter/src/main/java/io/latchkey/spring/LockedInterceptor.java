@@ -186,7 +186,7 @@ final class LockedInterceptor implements MethodInterceptor {
     }
 
     private @Nullable Object callInterruptibly(HeldLock held, MethodInvocation call) throws Throwable {
-        InterruptedWork work = new InterruptedWork();
+        InterruptibleTask work = new InterruptibleTask();
         held.lease().onLost(reason -> work.interrupt(), Runnable::run);
         try {
             return call(held, call);

@@ -30,7 +30,7 @@ final class LogLevelTarget implements RefreshTarget {
     private PropertySnapshot snapshot;
 
     /** @param round must have the snapshot that Spring Boot applied at startup */
-    LogLevelTarget(LoggingSystem system, Round round) {
+    LogLevelTarget(LoggingSystem system, ReconciliationRound round) {
         this.system = system;
         this.groups = round.context.getBeanProvider(LoggerGroups.class).getIfUnique();
         this.snapshot = round.desired;
@@ -39,7 +39,7 @@ final class LogLevelTarget implements RefreshTarget {
         round.reads.readBeforeContext().removeAll(lookups);
     }
 
-    private Map<String, LogLevel> desired(Round round) {
+    private Map<String, LogLevel> desired(ReconciliationRound round) {
         Map<String, LogLevel> levels = round.reads.trace(
                 lookups,
                 () -> round.binder()
@@ -61,7 +61,7 @@ final class LogLevelTarget implements RefreshTarget {
     }
 
     @Override
-    public void prepare(Round round) {
+    public void prepare(ReconciliationRound round) {
         try {
             Map<String, LogLevel> levels =
                     inputs(round.since(snapshot)).isEmpty() ? Map.copyOf(written) : desired(round);

@@ -20,11 +20,11 @@ import org.springframework.core.env.PropertySource;
 
 /** Finds keys whose values are not in use because another source, file, key or spelling takes precedence. */
 final class OverrideDetector {
-    private final Round round;
+    private final ReconciliationRound round;
     private final Map<ImportedKey, Set<String>> lastChanged;
 
     /** @param lastChanged for keys that have changed since startup, the properties that their last change affected */
-    OverrideDetector(Round round, Map<ImportedKey, Set<String>> lastChanged) {
+    OverrideDetector(ReconciliationRound round, Map<ImportedKey, Set<String>> lastChanged) {
         this.round = round;
         this.lastChanged = lastChanged;
     }

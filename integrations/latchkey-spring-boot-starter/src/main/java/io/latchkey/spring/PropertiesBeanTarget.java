@@ -30,7 +30,7 @@ final class PropertiesBeanTarget implements RefreshTarget {
     interface SlotPolicy {
         /** Returns why a slot must not be written now, or null if it may be. */
         @Nullable
-        String blocker(PropertiesBeanTarget bean, PropertySlot slot, Round round);
+        String blocker(PropertiesBeanTarget bean, PropertySlot slot, ReconciliationRound round);
 
         /** Returns whether writing the slot is known to take effect. */
         boolean confirms(PropertiesBeanTarget bean, PropertySlot slot);
@@ -119,7 +119,7 @@ final class PropertiesBeanTarget implements RefreshTarget {
                 || type.isArray()
                 || Map.class.isAssignableFrom(type)
                 || Collection.class.isAssignableFrom(type)
-                || Round.isDefined(sources, name)) {
+                || ReconciliationRound.isDefined(sources, name)) {
             return null;
         }
         Object value;
@@ -142,7 +142,7 @@ final class PropertiesBeanTarget implements RefreshTarget {
     }
 
     @Override
-    public void prepare(Round round) {
+    public void prepare(ReconciliationRound round) {
         boolean affected = !inputs(round.since(compared)).isEmpty()
                 || slots.values().stream()
                         .anyMatch(slot -> slot.blocked != null
@@ -166,7 +166,7 @@ final class PropertiesBeanTarget implements RefreshTarget {
         round.write(() -> write(values, round));
     }
 
-    private void evaluate(PropertySlot slot, Round round, Map<PropertySlot, @Nullable Object> values) {
+    private void evaluate(PropertySlot slot, ReconciliationRound round, Map<PropertySlot, @Nullable Object> values) {
         Lookups lookups = new Lookups();
         BindHandler handler = annotation.ignoreInvalidFields() ? new IgnoreErrorsBindHandler() : BindHandler.DEFAULT;
         Rejection.Inputs inputs = changes -> changes.affecting(slot.name, lookups);
@@ -192,7 +192,7 @@ final class PropertiesBeanTarget implements RefreshTarget {
         }
     }
 
-    private void rejectUnknownProperties(Round round) {
+    private void rejectUnknownProperties(ReconciliationRound round) {
         if (annotation.ignoreUnknownFields()) {
             return;
         }
@@ -208,7 +208,7 @@ final class PropertiesBeanTarget implements RefreshTarget {
         }
     }
 
-    private void write(Map<PropertySlot, @Nullable Object> values, Round round) {
+    private void write(Map<PropertySlot, @Nullable Object> values, ReconciliationRound round) {
         compared = round.desired;
         List<PropertySlot> todo = new ArrayList<>();
         for (PropertySlot slot : slots.values()) {
@@ -242,7 +242,7 @@ final class PropertiesBeanTarget implements RefreshTarget {
         }
     }
 
-    private @Nullable String blocker(PropertySlot slot, @Nullable Object value, Round round) {
+    private @Nullable String blocker(PropertySlot slot, @Nullable Object value, ReconciliationRound round) {
         for (SlotPolicy policy : policies) {
             String reason = policy.blocker(this, slot, round);
             if (reason != null) {
@@ -255,7 +255,10 @@ final class PropertiesBeanTarget implements RefreshTarget {
     }
 
     private boolean tryWrite(
-            PropertySlot slot, @Nullable Object value, Round round, Map<PropertySlot, RuntimeException> failures) {
+            PropertySlot slot,
+            @Nullable Object value,
+            ReconciliationRound round,
+            Map<PropertySlot, RuntimeException> failures) {
         Object previous = PropertySlot.copy(slot.current());
         try {
             slot.write(value);

@@ -46,13 +46,14 @@ final class PropertiesValidator {
 
     /** Validates the bean as it is. This catches values that have no instance field, such as static ones. */
     @Nullable
-    Rejection checkBean(Rejection.Inputs inputs, Round round) {
+    Rejection checkBean(Rejection.Inputs inputs, ReconciliationRound round) {
         return isValidated(round) ? check(bean, Set.of(), inputs, round) : null;
     }
 
     /** Validates a copy with the new values. Returns null if it is valid, or if no faithful copy can be made. */
     @Nullable
-    Rejection checkCopy(Map<PropertySlot, @Nullable Object> values, Rejection.Inputs inputs, Round round) {
+    Rejection checkCopy(
+            Map<PropertySlot, @Nullable Object> values, Rejection.Inputs inputs, ReconciliationRound round) {
         if (!isValidated(round) || (!complete && bean instanceof Validator)) {
             return null;
         }
@@ -66,7 +67,7 @@ final class PropertiesValidator {
         return root == null ? null : check(root, values.keySet(), inputs, round);
     }
 
-    private boolean isValidated(Round round) {
+    private boolean isValidated(ReconciliationRound round) {
         return annotated
                 || bean instanceof Validator
                 || round.context.containsBean(EnableConfigurationProperties.VALIDATOR_BEAN_NAME);
@@ -109,7 +110,8 @@ final class PropertiesValidator {
         return copy;
     }
 
-    private @Nullable Rejection check(Object subject, Set<PropertySlot> changed, Rejection.Inputs inputs, Round round) {
+    private @Nullable Rejection check(
+            Object subject, Set<PropertySlot> changed, Rejection.Inputs inputs, ReconciliationRound round) {
         ConfigurationPropertiesBindingPostProcessor binding = round.context.getBean(
                 ConfigurationPropertiesBindingPostProcessor.BEAN_NAME,
                 ConfigurationPropertiesBindingPostProcessor.class);

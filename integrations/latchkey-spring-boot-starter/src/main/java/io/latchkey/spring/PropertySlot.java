@@ -100,7 +100,7 @@ final class PropertySlot {
      * @throws RuntimeException if the value cannot be converted
      */
     @Nullable
-    Object desired(Round round, BindHandler handler) {
+    Object desired(ReconciliationRound round, BindHandler handler) {
         Object fallback = copy(unbound);
         Bindable<Object> bindable = Bindable.of(property.type()).withAnnotations(property.annotations());
         if (fallback instanceof Map<?, ?> || fallback instanceof Collection<?>) {

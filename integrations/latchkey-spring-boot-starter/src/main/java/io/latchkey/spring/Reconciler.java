@@ -95,8 +95,8 @@ final class Reconciler {
                 .collect(Collectors.toSet());
     }
 
-    private Round newRound() {
-        return new Round(context, reads, observer, binders);
+    private ReconciliationRound newRound() {
+        return new ReconciliationRound(context, reads, observer, binders);
     }
 
     /** Applies all of these changes that are not rejected. Returns whether one failure implicated several releases. */
@@ -140,7 +140,7 @@ final class Reconciler {
         ConfigurationChanged announced = null;
         try {
             stage(changes);
-            Round round = prepare();
+            ReconciliationRound round = prepare();
             PropertyChanges diff = round.since(accepted);
             knownFailures.stream()
                     .filter(known -> known.rejection()
@@ -195,8 +195,8 @@ final class Reconciler {
         reads.commit();
     }
 
-    private Round prepare() {
-        Round round = newRound();
+    private ReconciliationRound prepare() {
+        ReconciliationRound round = newRound();
         targets.all().forEach(target -> target.prepare(round));
         return round;
     }
@@ -208,7 +208,7 @@ final class Reconciler {
         reads.stage(accepted);
         commit();
         if (written) {
-            Round round = prepare();
+            ReconciliationRound round = prepare();
             writeAll(round);
             if (announced != null) {
                 announce(statuses.event(announced.names(), accepted), round.since(abandoned));
@@ -217,7 +217,7 @@ final class Reconciler {
     }
 
     /** Writes the accepted state. There is no change to reject, so a target that fails reports itself as stale. */
-    private static void writeAll(Round round) {
+    private static void writeAll(ReconciliationRound round) {
         for (Runnable write : round.writes()) {
             try {
                 write.run();
@@ -228,7 +228,7 @@ final class Reconciler {
     }
 
     private Map<PendingChange, String> remember(
-            Rejection rejection, Round round, PropertyChanges diff, Set<PendingChange> changes) {
+            Rejection rejection, ReconciliationRound round, PropertyChanges diff, Set<PendingChange> changes) {
         Map<PendingChange, String> culprits = culprits(rejection, diff, changes);
         if (!culprits.isEmpty()) {
             knownFailures.add(new KnownFailure(rejection, round.desired, Set.copyOf(culprits.keySet())));
@@ -252,7 +252,7 @@ final class Reconciler {
     }
 
     /** Returns the changed names, including properties in any source whose placeholders refer to them. */
-    private Set<String> changedNames(Round round, PropertyChanges diff) {
+    private Set<String> changedNames(ReconciliationRound round, PropertyChanges diff) {
         Set<String> names = diff.names();
         for (PropertySource<?> source :
                 diff.isEmpty() ? List.<PropertySource<?>>of() : environment.getPropertySources()) {

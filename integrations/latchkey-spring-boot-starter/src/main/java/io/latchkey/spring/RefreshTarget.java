@@ -7,9 +7,9 @@ package io.latchkey.spring;
 interface RefreshTarget {
     /**
      * Computes and checks the desired state without side effects on the application. Reports an unusable value with
-     * {@link Round#reject}, and schedules what differs with {@link Round#write}.
+     * {@link ReconciliationRound#reject}, and schedules what differs with {@link ReconciliationRound#write}.
      */
-    void prepare(Round round);
+    void prepare(ReconciliationRound round);
 
     /** Reports properties whose current value this target does not have, or may not have. */
     default void report(StatusReport report) {}

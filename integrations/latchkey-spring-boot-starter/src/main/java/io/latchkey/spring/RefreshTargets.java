@@ -62,7 +62,7 @@ final class RefreshTargets {
     }
 
     /** Adds targets for beans that were created since the last call. */
-    void update(Round round, @Nullable SpringCloudBridge cloud) {
+    void update(ReconciliationRound round, @Nullable SpringCloudBridge cloud) {
         if (!graph.update(round.observer.records()) && !all.isEmpty()) {
             return;
         }
@@ -96,7 +96,8 @@ final class RefreshTargets {
         }
     }
 
-    private List<RefreshTarget> targetsOf(BeanRecord record, Round round, @Nullable SpringCloudBridge cloud) {
+    private List<RefreshTarget> targetsOf(
+            BeanRecord record, ReconciliationRound round, @Nullable SpringCloudBridge cloud) {
         Object instance = record.instance;
         if (record.lifetime != Lifetime.SINGLETON || instance == null) {
             return record.lifetime == Lifetime.SINGLETON
@@ -129,7 +130,7 @@ final class RefreshTargets {
         return targets;
     }
 
-    private List<RefreshTarget> checksFor(String name, Round round) {
+    private List<RefreshTarget> checksFor(String name, ReconciliationRound round) {
         try {
             return declaredTargets(name, round);
         } catch (BeansException | IllegalStateException | ObjenesisException | LinkageError e) {
@@ -138,7 +139,7 @@ final class RefreshTargets {
         }
     }
 
-    private List<RefreshTarget> declaredTargets(String name, Round round) {
+    private List<RefreshTarget> declaredTargets(String name, ReconciliationRound round) {
         RootBeanDefinition definition = definitionOf(name);
         boolean proxy = beans.containsBeanDefinition(ScopedProxyUtils.getTargetBeanName(name));
         Class<?> type = definition.isAbstract() || proxy ? null : beans.getType(name, false);
@@ -173,7 +174,7 @@ final class RefreshTargets {
     }
 
     private static List<InjectedValueTarget> valuesOf(
-            BeanRecord record, Class<?> type, RootBeanDefinition definition, Round round) {
+            BeanRecord record, Class<?> type, RootBeanDefinition definition, ReconciliationRound round) {
         try {
             Constructor<?>[] constructors = type.getDeclaredConstructors();
             Executable creator = definition.getFactoryMethodName() != null

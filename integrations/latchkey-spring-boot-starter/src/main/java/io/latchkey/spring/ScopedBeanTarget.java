@@ -31,7 +31,7 @@ final class ScopedBeanTarget implements RefreshTarget {
     }
 
     @Override
-    public void prepare(Round round) {
+    public void prepare(ReconciliationRound round) {
         if (record.lifetime == Lifetime.REFRESH && cloud != null) {
             round.write(() -> {
                 if (!inputs(round.since(record.snapshot())).isEmpty()) {
@@ -41,7 +41,7 @@ final class ScopedBeanTarget implements RefreshTarget {
         }
     }
 
-    private void recreate(SpringCloudBridge scope, Round round) {
+    private void recreate(SpringCloudBridge scope, ReconciliationRound round) {
         record.createdFrom(round.desired);
         try {
             round.reads.unmuted(() -> scope.destroy(record.name));

@@ -74,7 +74,7 @@ final class StatusEvaluator {
         return first != null && second != null && first.value().equals(second.value());
     }
 
-    Map<ImportedKey, KeyStatus> evaluate(Round round, List<RefreshTarget> targets) {
+    Map<ImportedKey, KeyStatus> evaluate(ReconciliationRound round, List<RefreshTarget> targets) {
         copies.update();
         Evaluation evaluation = new Evaluation(round);
         targets.forEach(target -> target.report(evaluation));
@@ -94,7 +94,7 @@ final class StatusEvaluator {
     }
 
     private final class Evaluation implements StatusReport {
-        private final Round round;
+        private final ReconciliationRound round;
         private final Map<ImportedKey, KeyStatus> statuses = new HashMap<>();
         private final Map<String, PropertySnapshot> confirmed = Map.copyOf(confirmations);
         private final Map<String, Lookups> references = new HashMap<>();
@@ -105,7 +105,7 @@ final class StatusEvaluator {
 
         private final Map<ConfigurationPropertyName, List<ImportedKey>> removedBy = new HashMap<>();
 
-        Evaluation(Round round) {
+        Evaluation(ReconciliationRound round) {
             this.round = round;
             this.definitions = round.desired.bySpelling().values().stream()
                     .collect(Collectors.groupingBy(each -> PropertySnapshot.listOf(each.property())));
@@ -242,7 +242,7 @@ final class StatusEvaluator {
 
         /** Binding a map looks up only entries that exist, whereas binding an object also probes for absent ones. */
         private boolean mayBeAggregate(ConfigurationPropertyName name, PropertySnapshot read, Lookups lookups) {
-            return !Round.isDefined(round.sources, name)
+            return !ReconciliationRound.isDefined(round.sources, name)
                     && lookups.childrenOf(name).stream()
                             .allMatch(child -> child.isLastElementIndexed()
                                     || read.definesAtOrUnder(child)

@@ -25,7 +25,7 @@ final class ValueObjectTarget implements RefreshTarget {
     }
 
     @Override
-    public void prepare(Round round) {
+    public void prepare(ReconciliationRound round) {
         Rejection.Inputs inputs = changes -> changes.affecting(prefix, record.bound);
         if (inputs.apply(round.since(compared)).isEmpty()) {
             round.write(() -> compared = round.desired);

@@ -192,7 +192,7 @@ class ChangedBeansTest {
         assertThat(banner.text()).isEqualTo("open until ten");
     }
 
-    /** {@link LocksOfOthersTest} has them with users. */
+    /** {@link ThirdPartyLockProvidersTest} has them with users. */
     @Test
     void the_locks_of_spring_integration_and_shedlock_need_no_users() {
         Lock lock = context.getBean(LockRegistry.class).obtain(42);

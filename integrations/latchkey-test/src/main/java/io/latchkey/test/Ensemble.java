@@ -94,7 +94,7 @@ record Ensemble(List<Node> nodes) {
             }
         }
         await("starting the server", Future.join(starts));
-        Waits.until("leader election", () -> {
+        Await.until("leader election", () -> {
             check();
             return nodes.stream().allMatch(Node::serving);
         });
@@ -110,12 +110,12 @@ record Ensemble(List<Node> nodes) {
     }
 
     private static void await(String what, Future<?> future) {
-        Waits.await(what, future.toCompletionStage().toCompletableFuture());
+        Await.await(what, future.toCompletionStage().toCompletableFuture());
     }
 
     /** The leader. Waits until there is one. */
     Node awaitLeader() {
-        Waits.until("leader election", () -> {
+        Await.until("leader election", () -> {
             check();
             return nodes.stream().anyMatch(Node::leading);
         });

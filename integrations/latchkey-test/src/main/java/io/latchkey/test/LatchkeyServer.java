@@ -405,7 +405,7 @@ public final class LatchkeyServer implements AutoCloseable {
     }
 
     private void closeVertx() {
-        Waits.await("closing the server", vertx.close().toCompletionStage().toCompletableFuture());
+        Await.await("closing the server", vertx.close().toCompletionStage().toCompletableFuture());
     }
 
     /**

@@ -1,6 +1,6 @@
 package io.latchkey.test;
 
-import io.latchkey.server.Machine;
+import io.latchkey.server.NodeEnvironment;
 import io.latchkey.server.NodeVerticle;
 import io.latchkey.server.ServerConfig;
 import io.latchkey.server.settings.ConfigException;
@@ -173,7 +173,7 @@ final class Node {
      * A machine without a disk. It keeps the data of its node from one life of the node to the next, and its clock can
      * stand still.
      */
-    private static final class MemoryMachine implements Machine {
+    private static final class MemoryMachine implements NodeEnvironment {
         private final MemoryStorage storage = MemoryStorage.empty();
         private volatile boolean frozen;
 

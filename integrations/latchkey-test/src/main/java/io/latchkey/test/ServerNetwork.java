@@ -68,7 +68,7 @@ final class ServerNetwork {
         } catch (RejectedExecutionException e) {
             throw new IllegalStateException(what + ": the server is closed", e);
         }
-        return Waits.await(what, done.future().toCompletionStage().toCompletableFuture());
+        return Await.await(what, done.future().toCompletionStage().toCompletableFuture());
     }
 
     /** Runs something on the loop and waits for it. Any other thread. */

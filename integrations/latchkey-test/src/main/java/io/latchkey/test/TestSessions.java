@@ -46,11 +46,11 @@ record TestSessions(Ensemble ensemble) {
         client.line().partition();
         try {
             client.clock().skip(timeout);
-            Waits.until(
+            Await.until(
                     "session expiry of client " + client.name(),
                     () -> over(client.state().get()));
             Duration margin = timeout.dividedBy(MARGIN_PARTS);
-            Waits.pass(margin.compareTo(MARGIN_MAX) < 0 ? margin : MARGIN_MAX);
+            Await.pass(margin.compareTo(MARGIN_MAX) < 0 ? margin : MARGIN_MAX);
             expire(session.id());
         } finally {
             client.line().heal();
@@ -77,8 +77,8 @@ record TestSessions(Ensemble ensemble) {
         engine.subscribe(listener);
         try {
             Submission end = Submission.ofServer(new Request.ExpireSession(id));
-            Waits.until(what, () -> engine.submit(end, new ReplyTo(listener, end)));
-            Waits.await(what, listener.answered);
+            Await.until(what, () -> engine.submit(end, new ReplyTo(listener, end)));
+            Await.await(what, listener.answered);
         } finally {
             engine.unsubscribe(listener);
         }
@@ -136,7 +136,7 @@ record TestSessions(Ensemble ensemble) {
         Subscriber reader = batch -> tree.complete(batch.tree());
         engine.subscribe(reader);
         try {
-            return Waits.await("reading the tree", tree);
+            return Await.await("reading the tree", tree);
         } finally {
             engine.unsubscribe(reader);
         }

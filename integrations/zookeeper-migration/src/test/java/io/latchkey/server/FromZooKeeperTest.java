@@ -28,18 +28,18 @@ class FromZooKeeperTest {
     void a_client_goes_on_with_its_session_and_its_ephemerals_and_the_data_can_go_back() throws Exception {
         StockServer old = new StockServer(dir.resolve("zk"), PATIENT_TICK_MS);
         int port = old.port();
-        ZooKeeper client = Nodes.connected(port);
+        ZooKeeper client = EmbeddedNodes.connected(port);
         long session = client.getSessionId();
-        Nodes.create(client, "/app");
+        EmbeddedNodes.create(client, "/app");
         client.create("/app/me", null, Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
         client.create("/app/job-", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT_SEQUENTIAL);
         Stat before = client.exists("/app", false);
         old.stop();
         Path data = dir.resolve("data");
         new OfflineImport(line -> {}).run(dir.resolve("zk"), dir.resolve("zk"), data, data);
-        try (Nodes ours = Nodes.alone()) {
+        try (EmbeddedNodes ours = EmbeddedNodes.alone()) {
             ours.start(1, data, Map.of(Settings.CLIENT_PORT, Integer.toString(port)));
-            Nodes.until("the same client is served", () -> isServed(client));
+            EmbeddedNodes.until("the same client is served", () -> isServed(client));
             assertThat(client.getSessionId()).isEqualTo(session);
             assertThat(client.exists("/app/me", false).getEphemeralOwner()).isEqualTo(session);
             assertThat(client.exists("/app", false)).isEqualTo(before);
@@ -51,7 +51,7 @@ class FromZooKeeperTest {
         }
         new OfflineExport(line -> {}).run(data, null, dir.resolve("back"));
         try (StockServer again = new StockServer(dir.resolve("back"), PATIENT_TICK_MS)) {
-            ZooKeeper back = Nodes.connected(again.port());
+            ZooKeeper back = EmbeddedNodes.connected(again.port());
             assertThat(back.exists("/app", false).getCzxid()).isEqualTo(before.getCzxid());
             assertThat(back.create("/app/job-", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT_SEQUENTIAL))
                     .isEqualTo("/app/job-0000000003");

@@ -11,7 +11,7 @@ import net.jpountz.lz4.LZ4Factory;
 import net.jpountz.lz4.LZ4SafeDecompressor;
 import org.jspecify.annotations.Nullable;
 
-/** Reads what {@link ChunkWriter} wrote, and what its version 1 did; {@link TreeAssembly} makes a tree of it. */
+/** Reads what {@link ChunkWriter} wrote, and what its version 1 did; {@link TreeAssembler} makes a tree of it. */
 public final class ChunkReader {
     private static final int OLDEST_VERSION = 1;
 

@@ -41,7 +41,7 @@ final class ChunkWriter {
     private static final int RETRY_CHUNKS = 3;
 
     private final OutputStream out;
-    final Output items = new Output();
+    final BinaryWriter items = new BinaryWriter();
     /** In Java alone: native code would have to be unpacked at each start, and gains little. */
     private final LZ4Compressor lz4 = LZ4Factory.safeInstance().fastCompressor();
 

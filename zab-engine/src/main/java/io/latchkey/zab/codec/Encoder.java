@@ -11,7 +11,7 @@ public final class Encoder {
     /** A larger array is not kept. */
     private static final int KEPT_BYTES_MAX = 64 << 10;
 
-    private Output out = new Output();
+    private BinaryWriter out = new BinaryWriter();
 
     /** @param room so many bytes stay free before it */
     public byte[] encode(int room, TxnRecord txn) {
@@ -30,7 +30,7 @@ public final class Encoder {
     private byte[] end() {
         byte[] bytes = out.toBytes();
         if (bytes.length > KEPT_BYTES_MAX) {
-            out = new Output();
+            out = new BinaryWriter();
         }
         return bytes;
     }

@@ -42,7 +42,7 @@ public final class SubmissionFormat {
         return new Encoder().encode(0, submission);
     }
 
-    static void write(Output out, Submission submission) {
+    static void write(BinaryWriter out, Submission submission) {
         out.u8(VERSION);
         out.fixed64(submission.sessionId());
         out.signed(submission.attachment());
@@ -64,7 +64,7 @@ public final class SubmissionFormat {
 
     /** @param from where in the bytes it begins; it goes to their end */
     public static Submission decode(byte[] bytes, int from) {
-        Input in = new Input(bytes, from);
+        BinaryReader in = new BinaryReader(bytes, from);
         in.version(VERSION);
         long sessionId = in.fixed64();
         long attachment = in.signed();
@@ -75,7 +75,7 @@ public final class SubmissionFormat {
         return new Submission(sessionId, attachment, caller, note, request);
     }
 
-    private static void writeCaller(Output out, Caller caller) {
+    private static void writeCaller(BinaryWriter out, Caller caller) {
         out.bool(caller.trusted());
         out.varint(caller.ids().size());
         for (Id id : caller.ids()) {
@@ -84,7 +84,7 @@ public final class SubmissionFormat {
         }
     }
 
-    private static Caller readCaller(Input in) {
+    private static Caller readCaller(BinaryReader in) {
         boolean trusted = in.bool();
         int count = in.count();
         List<Id> ids = new ArrayList<>(Math.min(count, 16));
@@ -94,7 +94,7 @@ public final class SubmissionFormat {
         return new Caller(List.copyOf(ids), trusted);
     }
 
-    private static void write(Output out, Request request) {
+    private static void write(BinaryWriter out, Request request) {
         if (request instanceof Request.Create r) {
             out.u8(CREATE);
             out.string(r.path());
@@ -128,12 +128,12 @@ public final class SubmissionFormat {
         }
     }
 
-    private static void writeOther(Output out, Request request) {
+    private static void writeOther(BinaryWriter out, Request request) {
         if (request instanceof Request.Sync) {
             out.u8(SYNC);
         } else if (request instanceof Request.Refused r) {
             out.u8(REFUSED);
-            Codes.write(out, r.why());
+            EnumCodes.write(out, r.why());
         } else if (request instanceof Request.OpenSession r) {
             out.u8(OPEN_SESSION);
             out.fixed64(r.id());
@@ -179,14 +179,14 @@ public final class SubmissionFormat {
         }
     }
 
-    private static void writeEntry(Output out, Request.NewEntry entry) {
+    private static void writeEntry(BinaryWriter out, Request.NewEntry entry) {
         out.string(entry.queue());
         out.signed(entry.containers());
         out.string(entry.prefix());
         out.nullableBytes(entry.data());
     }
 
-    private static List<Request.NewEntry> entries(Input in) {
+    private static List<Request.NewEntry> entries(BinaryReader in) {
         int count = in.count();
         List<Request.NewEntry> entries = new ArrayList<>(Math.min(count, 64));
         for (int i = 0; i < count; i++) {
@@ -195,21 +195,21 @@ public final class SubmissionFormat {
         return List.copyOf(entries);
     }
 
-    private static Request.NewEntry entry(Input in) {
+    private static Request.NewEntry entry(BinaryReader in) {
         return new Request.NewEntry(in.string(), in.signedInt(), in.string(), in.nullableBytes());
     }
 
-    private static Request read(Input in, int levels) {
+    private static Request read(BinaryReader in, int levels) {
         int tag = in.u8();
         return switch (tag) {
             case SYNC -> new Request.Sync();
-            case CREATE -> new Request.Create(in.string(), in.nullableBytes(), in.acl(), Codes.mode(in));
+            case CREATE -> new Request.Create(in.string(), in.nullableBytes(), in.acl(), EnumCodes.mode(in));
             case DELETE -> new Request.Delete(in.string(), in.signedInt());
             case SET_DATA -> new Request.SetData(in.string(), in.nullableBytes(), in.signedInt());
             case SET_ACL -> new Request.SetAcl(in.string(), in.acl(), in.signedInt());
             case CHECK -> new Request.Check(in.string(), in.signedInt());
             case MULTI -> new Request.Multi(ops(in, levels - 1));
-            case REFUSED -> new Request.Refused(Codes.read(in));
+            case REFUSED -> new Request.Refused(EnumCodes.read(in));
             case OPEN_SESSION -> new Request.OpenSession(in.fixed64(), in.bytes(), in.signedInt());
             case ATTACH_SESSION -> new Request.AttachSession(in.fixed64(), in.bytes());
             case CLOSE_SESSION -> new Request.CloseSession(in.fixed64());
@@ -224,7 +224,7 @@ public final class SubmissionFormat {
         };
     }
 
-    private static List<Request> ops(Input in, int levels) {
+    private static List<Request> ops(BinaryReader in, int levels) {
         if (levels == 0) {
             throw in.bad("nested multi request");
         }

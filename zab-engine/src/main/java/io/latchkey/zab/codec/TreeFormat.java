@@ -41,7 +41,7 @@ public final class TreeFormat {
      */
     public static DataTree read(InputStream in) throws IOException {
         ChunkReader chunks = new ChunkReader(in);
-        TreeAssembly assembly = new TreeAssembly();
+        TreeAssembler assembly = new TreeAssembler();
         for (byte[] chunk = chunks.next(); chunk != null; chunk = chunks.next()) {
             assembly.add(chunk);
         }
@@ -53,7 +53,7 @@ public final class TreeFormat {
         private static final String[] NO_NAMES = {};
 
         private final ChunkWriter chunks;
-        private final Output out;
+        private final BinaryWriter out;
         private final Map<List<Acl>, Integer> aclNumbers = new HashMap<>();
         private @Nullable List<Acl> lastAcl;
         private int lastAclNumber;

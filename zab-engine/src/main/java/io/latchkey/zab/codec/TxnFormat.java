@@ -45,7 +45,7 @@ public final class TxnFormat {
         return new Encoder().encode(0, txn);
     }
 
-    static void write(Output out, TxnRecord txn) {
+    static void write(BinaryWriter out, TxnRecord txn) {
         out.u8(VERSION);
         out.signed(txn.originServer());
         out.signed(txn.originNumber());
@@ -62,7 +62,7 @@ public final class TxnFormat {
 
     /** The same from there to the end, sharing data with a request that is still here. */
     public static TxnRecord decode(byte[] bytes, int from, Origins origins) {
-        Input in = new Input(bytes, from);
+        BinaryReader in = new BinaryReader(bytes, from);
         in.version(VERSION);
         int originServer = in.signedInt();
         long originNumber = in.signed();
@@ -82,7 +82,7 @@ public final class TxnFormat {
      * @throws FormatException if the bytes are not a transaction record
      */
     public static int changes(byte[] bytes, int from) {
-        Input in = new Input(bytes, from);
+        BinaryReader in = new BinaryReader(bytes, from);
         in.version(VERSION);
         in.signed();
         in.signed();
@@ -92,7 +92,7 @@ public final class TxnFormat {
         return changes(in);
     }
 
-    private static int changes(Input in) {
+    private static int changes(BinaryReader in) {
         return switch (in.u8()) {
             case MULTI -> in.count();
             case EXTENDED -> 2 * changes(in); // write rules add about as many changes as there are
@@ -105,7 +105,7 @@ public final class TxnFormat {
         };
     }
 
-    private static void write(Output out, Txn txn) {
+    private static void write(BinaryWriter out, Txn txn) {
         if (txn instanceof Txn.Multi t) {
             out.u8(MULTI);
             writeAll(out, t.ops());
@@ -117,20 +117,20 @@ public final class TxnFormat {
             out.u8(NOOP);
         } else if (txn instanceof Txn.Failed t) {
             out.u8(FAILED);
-            Codes.write(out, t.why());
+            EnumCodes.write(out, t.why());
             out.varint(t.ops().size());
-            t.ops().forEach(code -> Codes.write(out, code));
+            t.ops().forEach(code -> EnumCodes.write(out, code));
         } else {
             writeOp(out, txn);
         }
     }
 
-    private static void writeAll(Output out, List<Txn> txns) {
+    private static void writeAll(BinaryWriter out, List<Txn> txns) {
         out.varint(txns.size());
         txns.forEach(t -> write(out, t));
     }
 
-    private static void writeOp(Output out, Txn txn) {
+    private static void writeOp(BinaryWriter out, Txn txn) {
         if (txn instanceof Txn.Create t) {
             out.u8(CREATE);
             out.string(t.path());
@@ -156,7 +156,7 @@ public final class TxnFormat {
         }
     }
 
-    private static void writeSession(Output out, Txn txn) {
+    private static void writeSession(BinaryWriter out, Txn txn) {
         if (txn instanceof Txn.OpenSession t) {
             out.u8(OPEN_SESSION);
             out.fixed64(t.id());
@@ -184,14 +184,14 @@ public final class TxnFormat {
         }
     }
 
-    private static Txn read(Input in, int levels) {
+    private static Txn read(BinaryReader in, int levels) {
         if (levels == 0) {
             throw in.bad("transactions nested too deeply");
         }
         int tag = in.u8();
         return switch (tag) {
             case NOOP -> new Txn.Noop();
-            case CREATE -> new Txn.Create(in.string(), in.nullableBytes(), in.acl(), Codes.kind(in), in.fixed64());
+            case CREATE -> new Txn.Create(in.string(), in.nullableBytes(), in.acl(), EnumCodes.kind(in), in.fixed64());
             case DELETE -> new Txn.Delete(in.string());
             case SET_DATA -> new Txn.SetData(in.string(), in.nullableBytes(), in.signedInt());
             case SET_ACL -> new Txn.SetAcl(in.string(), in.acl(), in.signedInt());
@@ -202,17 +202,17 @@ public final class TxnFormat {
             case CLOSE_SESSION -> new Txn.CloseSession(in.fixed64(), strings(in), in.bool());
             case CLOSE_SESSION_DELAYED -> new Txn.CloseSession(in.fixed64(), strings(in), in.bool(), indexes(in));
             case CLOSE_CROWDED_SESSION -> new Txn.CloseCrowdedSession(in.fixed64(), in.bool(), indexes(in));
-            case FAILED -> new Txn.Failed(Codes.read(in), codes(in));
+            case FAILED -> new Txn.Failed(EnumCodes.read(in), codes(in));
             default -> throw in.bad("unknown transaction " + tag);
         };
     }
 
-    private static void writeIndexes(Output out, List<Integer> indexes) {
+    private static void writeIndexes(BinaryWriter out, List<Integer> indexes) {
         out.varint(indexes.size());
         indexes.forEach(out::signed);
     }
 
-    private static List<Txn> readAll(Input in, int levels) {
+    private static List<Txn> readAll(BinaryReader in, int levels) {
         int count = in.count();
         List<Txn> txns = new ArrayList<>(Math.min(count, 64));
         for (int i = 0; i < count; i++) {
@@ -221,7 +221,7 @@ public final class TxnFormat {
         return List.copyOf(txns);
     }
 
-    private static List<String> strings(Input in) {
+    private static List<String> strings(BinaryReader in) {
         int count = in.count();
         List<String> strings = new ArrayList<>(Math.min(count, 64));
         for (int i = 0; i < count; i++) {
@@ -230,7 +230,7 @@ public final class TxnFormat {
         return List.copyOf(strings);
     }
 
-    private static List<Integer> indexes(Input in) {
+    private static List<Integer> indexes(BinaryReader in) {
         int count = in.count();
         List<Integer> indexes = new ArrayList<>(Math.min(count, 64));
         for (int i = 0; i < count; i++) {
@@ -239,11 +239,11 @@ public final class TxnFormat {
         return List.copyOf(indexes);
     }
 
-    private static List<ErrorCode> codes(Input in) {
+    private static List<ErrorCode> codes(BinaryReader in) {
         int count = in.count();
         List<ErrorCode> codes = new ArrayList<>(Math.min(count, 64));
         for (int i = 0; i < count; i++) {
-            codes.add(Codes.read(in));
+            codes.add(EnumCodes.read(in));
         }
         return List.copyOf(codes);
     }

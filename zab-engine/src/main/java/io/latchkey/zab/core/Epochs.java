@@ -14,7 +14,7 @@ final class Epochs {
     private long ticket;
 
     Epochs(Outbox out, long accepted, long current, long disk) {
-        Check.that(accepted >= current, "acceptedEpoch is never below currentEpoch");
+        Invariants.that(accepted >= current, "acceptedEpoch is never below currentEpoch");
         this.out = out;
         this.accepted = accepted;
         this.current = current;
@@ -39,7 +39,7 @@ final class Epochs {
      * has the label that says so.
      */
     void joinNewEnsemble() {
-        Check.that(accepted == 0 && writtenDisk != 0, "a server that joins a new cluster has no accepted epoch");
+        Invariants.that(accepted == 0 && writtenDisk != 0, "a server that joins a new cluster has no accepted epoch");
         writtenDisk = 0;
         ticket = out.storeEpochs(accepted, current, writtenDisk);
         newEnsembleTicket = ticket;
@@ -68,7 +68,7 @@ final class Epochs {
      * durable.
      */
     long promise(long epoch) {
-        Check.that(epoch > accepted, "an epoch is accepted only once");
+        Invariants.that(epoch > accepted, "an epoch is accepted only once");
         accepted = epoch;
         ticket = out.storeEpochs(accepted, current, writtenDisk);
         return ticket;
@@ -79,7 +79,7 @@ final class Epochs {
      * before.
      */
     long enter(long epoch) {
-        Check.that(epoch == accepted, "the epoch being entered is the last accepted epoch");
+        Invariants.that(epoch == accepted, "the epoch being entered is the last accepted epoch");
         current = epoch;
         ticket = out.storeEpochs(accepted, current, writtenDisk);
         return ticket;

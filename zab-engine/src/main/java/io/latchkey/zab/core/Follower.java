@@ -18,7 +18,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Phases 1 to 3 on a follower: one bond with one leader, from FOLLOWERINFO until one of them gives up the other. */
-final class Follower extends State {
+final class Follower extends RoleState {
     private static final int REPEAT_TICKS = 2;
     private static final int SUCCESSOR_LIMIT_TICKS = 10;
 
@@ -205,7 +205,7 @@ final class Follower extends State {
         if (!isOfThisBond(from, m.bond(), m)) {
             return;
         }
-        Check.that(phase == Phase.DISCOVERY, "LEADERINFO arrives once per follower session");
+        Invariants.that(phase == Phase.DISCOVERY, "LEADERINFO arrives once per follower session");
         if (m.newEpoch() < zab.epochs.accepted()) {
             zab.look();
             return;
@@ -229,7 +229,7 @@ final class Follower extends State {
         if (!isOfThisBond(from, m.bond(), m)) {
             return;
         }
-        Check.that(phase == Phase.SYNCHRONIZATION && !synced, "TRUNC is the first synchronization message");
+        Invariants.that(phase == Phase.SYNCHRONIZATION && !synced, "TRUNC is the first synchronization message");
         if (m.keepTo() != zab.history.last()) {
             zab.history.truncateAfter(m.keepTo());
             zab.out.truncate(m.keepTo());
@@ -241,7 +241,7 @@ final class Follower extends State {
         if (!isOfThisBond(from, m.bond(), m)) {
             return;
         }
-        Check.that(phase == Phase.SYNCHRONIZATION && !synced, "SNAP is the first synchronization message");
+        Invariants.that(phase == Phase.SYNCHRONIZATION && !synced, "SNAP is the first synchronization message");
         zab.history.reset(m.zxid(), m.config());
         zab.out.install(m.zxid(), m.image());
         zab.out.restore(m.zxid(), m.image());
@@ -252,7 +252,7 @@ final class Follower extends State {
         if (!isOfThisBond(from, m.bond(), m)) {
             return;
         }
-        Check.that(phase == Phase.SYNCHRONIZATION && !synced, "NEWLEADER is the last synchronization message");
+        Invariants.that(phase == Phase.SYNCHRONIZATION && !synced, "NEWLEADER is the last synchronization message");
         synced = true;
         long ticket = zab.epochs.enter(m.epoch()); // a later ticket than that of the history synchronized
         long all = Math.max(zab.history.last(), Zxid.of(m.epoch(), 0));
@@ -264,7 +264,7 @@ final class Follower extends State {
         if (!isOfThisBond(from, m.bond(), m)) {
             return;
         }
-        Check.that(phase == Phase.SYNCHRONIZATION && synced, "UPTODATE follows NEWLEADER");
+        Invariants.that(phase == Phase.SYNCHRONIZATION && synced, "UPTODATE follows NEWLEADER");
         commitTo(m.committed()); // before anybody hears that this server serves
         enterPhase(Phase.BROADCAST);
     }
@@ -276,7 +276,7 @@ final class Follower extends State {
         if (!isOfThisBond(from, m.bond(), m)) {
             return;
         }
-        Check.that(phase != Phase.DISCOVERY, "proposals arrive only after the epoch is accepted");
+        Invariants.that(phase != Phase.DISCOVERY, "proposals arrive only after the epoch is accepted");
         Proposal p = m.proposal();
         if (p.zxid() <= zab.history.last()) {
             ignore(m, "duplicate proposal");
@@ -294,7 +294,7 @@ final class Follower extends State {
         if (!isOfThisBond(from, m.bond(), m)) {
             return;
         }
-        Check.that(phase == Phase.BROADCAST, "COMMIT follows UPTODATE");
+        Invariants.that(phase == Phase.BROADCAST, "COMMIT follows UPTODATE");
         commitTo(m.zxid());
     }
 
@@ -303,7 +303,7 @@ final class Follower extends State {
         if (!isOfThisBond(from, m.bond(), m)) {
             return;
         }
-        Check.that(phase == Phase.BROADCAST, "quorum acknowledgments are announced only after UPTODATE");
+        Invariants.that(phase == Phase.BROADCAST, "quorum acknowledgments are announced only after UPTODATE");
         durableAtLeader = m.zxid();
         commitWhatQuorumHas();
     }
@@ -314,7 +314,7 @@ final class Follower extends State {
     }
 
     private void commitTo(long zxid) {
-        Check.that(zxid <= zab.history.last(), "a committed proposal is in the local history");
+        Invariants.that(zxid <= zab.history.last(), "a committed proposal is in the local history");
         zab.history.commitTo(zxid, zab.out::deliver);
     }
 

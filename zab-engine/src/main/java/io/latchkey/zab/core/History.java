@@ -28,7 +28,7 @@ public final class History {
      * @param configs told of each configuration that comes and goes; has that of the snapshot
      */
     History(long floor, List<Proposal> log, long snapshotZxid, ConfigHistory configs) {
-        Check.that(floor <= snapshotZxid, "the history starts at or below the snapshot");
+        Invariants.that(floor <= snapshotZxid, "the history starts at or below the snapshot");
         this.floor = floor;
         this.configs = configs;
         log.forEach(this::append);
@@ -38,7 +38,7 @@ public final class History {
             this.floor = snapshotZxid;
         }
         commitTo(snapshotZxid, delivered -> {});
-        Check.that(committed() == snapshotZxid, "the log holds the proposal that the snapshot was taken at");
+        Invariants.that(committed() == snapshotZxid, "the log holds the proposal that the snapshot was taken at");
     }
 
     /** The history starts after this zxid. */
@@ -60,7 +60,7 @@ public final class History {
     }
 
     void append(Proposal p) {
-        Check.that(Zxid.follows(p.zxid(), last()), "a history has no gap");
+        Invariants.that(Zxid.follows(p.zxid(), last()), "a history has no gap");
         open.add(p);
         configs.add(p);
     }
@@ -94,7 +94,7 @@ public final class History {
 
     /** The proposals after {@code zxid}, which is not below the floor, up to {@code end}. To be read at once. */
     public Stream<Proposal> between(long zxid, long end) {
-        Check.that(zxid >= floor, "only proposals above the floor are retained");
+        Invariants.that(zxid >= floor, "only proposals above the floor are retained");
         Stream<Proposal> old =
                 IntStream.range(committed.upTo(zxid), committed.upTo(end)).mapToObj(committed::get);
         int from = openUpTo(zxid);
@@ -102,15 +102,15 @@ public final class History {
     }
 
     void truncateAfter(long keepTo) {
-        Check.that(keepTo >= committed(), "a committed proposal is never truncated");
+        Invariants.that(keepTo >= committed(), "a committed proposal is never truncated");
         open.subList(openUpTo(keepTo), open.size()).clear();
-        Check.that(last() == keepTo, "TRUNC refers to a zxid in this history");
+        Invariants.that(last() == keepTo, "TRUNC refers to a zxid in this history");
         configs.truncateAfter(keepTo);
     }
 
     /** The history is now the one that led to a snapshot at {@code zxid}, with that configuration. */
     void reset(long zxid, @Nullable QuorumConfig config) {
-        Check.that(zxid >= committed(), "a snapshot is never older than the previous one");
+        Invariants.that(zxid >= committed(), "a snapshot is never older than the previous one");
         committed.clear();
         open.clear();
         configs.reset(config);
@@ -137,7 +137,7 @@ public final class History {
      * of them as have {@code bytesMax} bytes.
      */
     void compact(long zxid, int keep, long bytesMax) {
-        Check.that(zxid <= committed(), "a snapshot covers committed proposals only");
+        Invariants.that(zxid <= committed(), "a snapshot covers committed proposals only");
         int covered = committed.upTo(zxid);
         drop(Math.max(covered - keep, committed.firstWithin(bytesMax, covered)));
     }

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * Phases 1 to 3 on the leader. A learner that comes late goes through phases 1 and 2 while the others are in phase 3.
  * The leader promises, synchronizes and acknowledges like everybody else, and waits for its own disk in the same way.
  */
-final class Leader extends NotFollowing {
+final class Leader extends NonFollowerState {
     private static final long UNKNOWN = -1;
 
     private final int self;
@@ -28,10 +28,10 @@ final class Leader extends NotFollowing {
     private Phase phase = Phase.DISCOVERY;
     private int ticks;
     private int overtakenTicks; // since my disk made something durable, while a quorum of others has more
-    private final ProposalFeed feed;
+    private final ProposalSender feed;
     private final QuorumConfirmation confirmation;
     private final ReconfigurationRules change;
-    private final HandOver handOver = new HandOver();
+    private final LeadershipTransfer handOver = new LeadershipTransfer();
 
     Leader(Zab zab) {
         this(zab, 0);
@@ -45,7 +45,7 @@ final class Leader extends NotFollowing {
         tracker = new CommitTracker(zab.quorum());
         pingEveryTicks = Math.max(1, zab.config.syncLimitTicks() / 4);
         learners = new Learners(zab.config, zab.quorum());
-        feed = new ProposalFeed(zab);
+        feed = new ProposalSender(zab);
         confirmation = new QuorumConfirmation(zab, learners);
         change = new ReconfigurationRules(zab, learners);
     }
@@ -67,7 +67,7 @@ final class Leader extends NotFollowing {
 
     @Override
     void enter() {
-        Check.that(!zab.diskHangs(), "a new leader can persist its accepted epoch");
+        Invariants.that(!zab.diskHangs(), "a new leader can persist its accepted epoch");
         zab.broadcast(notification());
         onFollowerInfo(self, new FollowerInfo(Learner.OWN_BOND, zab.epochs.accepted(), zab.epochs.disk()));
     }
@@ -235,7 +235,7 @@ final class Leader extends NotFollowing {
         if (l == null) {
             return;
         }
-        Check.that(!l.hasAckedEpoch(), "ACKEPOCH arrives once per follower session");
+        Invariants.that(!l.hasAckedEpoch(), "ACKEPOCH arrives once per follower session");
         l.ackEpoch(m);
         if (phase != Phase.DISCOVERY) {
             synchronize(l, m);
@@ -346,8 +346,8 @@ final class Leader extends NotFollowing {
         if (l == null) {
             return;
         }
-        Check.that(m.zxid() >= Zxid.of(epoch, 0), "the first ACK acknowledges NEWLEADER");
-        Check.that(m.zxid() <= historyEnd(), "an ACK refers to a proposal in this history");
+        Invariants.that(m.zxid() >= Zxid.of(epoch, 0), "the first ACK acknowledges NEWLEADER");
+        Invariants.that(m.zxid() <= historyEnd(), "an ACK refers to a proposal in this history");
         if (from == self) {
             overtakenTicks = 0;
         }
@@ -383,7 +383,8 @@ final class Leader extends NotFollowing {
             return;
         }
         zab.history.commitTo(tracker.point(), zab.out::deliver);
-        Check.that(zab.history.committed() == zab.history.last(), "an epoch starts with all of its history committed");
+        Invariants.that(
+                zab.history.committed() == zab.history.last(), "an epoch starts with all of its history committed");
         enterPhase(Phase.BROADCAST);
         synchronizeAll();
         learners.forEach(this::bringUpToDateIfReady);

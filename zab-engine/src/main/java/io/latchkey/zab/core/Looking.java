@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * Phase 0, election: exchange votes until a quorum supports the server with the most recent history. An election only
  * gives advice. Phase 1 makes sure that the leader is fit to lead.
  */
-final class Looking extends NotFollowing {
+final class Looking extends NonFollowerState {
     private static final int REPEAT_TICKS = 4;
 
     private final Map<Integer, Notification> votes = new TreeMap<>(); // of this round, by looking servers

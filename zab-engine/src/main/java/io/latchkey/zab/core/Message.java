@@ -81,7 +81,11 @@ public sealed interface Message {
      *
      * @param config the configuration as of that zxid; null if it never changed until there
      */
-    record Snap(long bond, long zxid, Image image, @Nullable QuorumConfig config) implements Message {
+    record Snap(
+            long bond,
+            long zxid,
+            SnapshotHandle image,
+            @Nullable QuorumConfig config) implements Message {
         @Override
         public void deliverTo(Receiver r, int from) {
             r.onSnap(from, this);

@@ -89,13 +89,13 @@ public final class Outbox {
     }
 
     void sendAfter(long ticket, int to, Message message) {
-        Check.that(ticket <= lastTicket, "a deferred message waits for a requested write");
+        Invariants.that(ticket <= lastTicket, "a deferred message waits for a requested write");
         if (ticket <= durableTicket) {
             send(to, message);
             return;
         }
         Gated newest = gated.peekLast();
-        Check.that(newest == null || newest.ticket <= ticket, "deferred messages are sent in ticket order");
+        Invariants.that(newest == null || newest.ticket <= ticket, "deferred messages are sent in ticket order");
         gated.add(new Gated(ticket, to, message));
     }
 
@@ -114,7 +114,7 @@ public final class Outbox {
         return lastTicket;
     }
 
-    long install(long zxid, Image image) {
+    long install(long zxid, SnapshotHandle image) {
         outputs.add(new Effect.Install(++lastTicket, zxid, image));
         return lastTicket;
     }
@@ -128,7 +128,7 @@ public final class Outbox {
         outputs.add(new Effect.Deliver(committed));
     }
 
-    void restore(long zxid, Image image) {
+    void restore(long zxid, SnapshotHandle image) {
         outputs.add(new Effect.Restore(zxid, image));
     }
 
@@ -150,7 +150,8 @@ public final class Outbox {
 
     /** Every write up to {@code ticket} is on disk: sends the messages that have waited for it. */
     void onDurable(long ticket) {
-        Check.that(ticket > durableTicket && ticket <= lastTicket, "writes become durable in ticket order, each once");
+        Invariants.that(
+                ticket > durableTicket && ticket <= lastTicket, "writes become durable in ticket order, each once");
         durableTicket = ticket;
         while (!gated.isEmpty() && gated.element().ticket <= ticket) {
             Gated due = gated.remove();
@@ -211,7 +212,7 @@ public final class Outbox {
             }
         }
 
-        record Install(long ticket, long zxid, Image image) implements Effect {
+        record Install(long ticket, long zxid, SnapshotHandle image) implements Effect {
             @Override
             public void performOn(Effects e) {
                 e.install(ticket, zxid, image);
@@ -232,7 +233,7 @@ public final class Outbox {
             }
         }
 
-        record Restore(long zxid, Image image) implements Effect {
+        record Restore(long zxid, SnapshotHandle image) implements Effect {
             @Override
             public void performOn(Effects e) {
                 e.restore(zxid, image);
@@ -283,7 +284,7 @@ public final class Outbox {
         void truncate(long ticket, long keepTo);
 
         /** Make {@code image} the durable history up to {@code zxid}; everything the journal held before is void. */
-        void install(long ticket, long zxid, Image image);
+        void install(long ticket, long zxid, SnapshotHandle image);
 
         /** @param disk the label that this server's disk has from now on */
         void storeEpochs(long ticket, long acceptedEpoch, long currentEpoch, long disk);
@@ -292,7 +293,7 @@ public final class Outbox {
         void deliver(Proposal committed);
 
         /** The committed state is now {@code image}, at {@code zxid}: forget the tree and take this one. */
-        void restore(long zxid, Image image);
+        void restore(long zxid, SnapshotHandle image);
 
         /** Send the tree as it is now, that is with exactly the delivered proposals, to {@code to} as a Snap. */
         void sendSnapshot(int to, long bond);

@@ -65,7 +65,7 @@ public final class QuorumConfig {
 
     /** On the way from this configuration, which is not joint, to these members. */
     public QuorumConfig towards(List<Member> next) {
-        Check.that(!isJoint(), "only one membership change is in progress");
+        Invariants.that(!isJoint(), "only one membership change is in progress");
         return joint(next, members);
     }
 

@@ -35,7 +35,7 @@ final class QuorumConfirmation {
     }
 
     void onAnswer(Learner l, Ping answer) {
-        Check.that(answer.round() <= asked, "a confirmation matches an outstanding request");
+        Invariants.that(answer.round() <= asked, "a confirmation matches an outstanding request");
         if (l.isUpToDate()) {
             l.confirm(answer.round());
             report();

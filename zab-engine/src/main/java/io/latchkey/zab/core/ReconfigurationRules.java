@@ -52,9 +52,9 @@ final class ReconfigurationRules {
     /** Checks that {@code next}, which is about to be proposed, is allowed. */
     void check(QuorumConfig next) {
         QuorumConfig present = zab.quorum();
-        Check.that(zab.isConfigCommitted(), "only one membership change is in progress");
+        Invariants.that(zab.isConfigCommitted(), "only one membership change is in progress");
         boolean settles = present.isJoint() && next.equals(present.settled());
         boolean begins = !present.isJoint() && next.isJoint() && next.outgoing().equals(present.members());
-        Check.that(settles || begins, "quorums of consecutive configurations intersect");
+        Invariants.that(settles || begins, "quorums of consecutive configurations intersect");
     }
 }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * driver drains the outbox when it likes, usually after many steps, and reports finished writes with
  * {@link #onDurable}. The same inputs in the same order give the same outputs. One thread at a time.
  *
- * <p>An {@link InvariantViolation} out of any method means that this server must stop.
+ * <p>An {@link InvariantViolationError} out of any method means that this server must stop.
  */
 public final class Zab {
     final ZabConfig config;
@@ -27,7 +27,7 @@ public final class Zab {
     private boolean hasOlderEnsemble; // there are servers of an older ensemble than the one in the settings
     private final long[] lastBonds = new long[Member.ID_MAX + 1]; // of each peer, on its present link, with this server
     private QuorumConfig announcedConfig;
-    private State state;
+    private RoleState state;
     private long round;
     private long bonds;
     private long ignored;
@@ -38,11 +38,11 @@ public final class Zab {
         this.config = config;
         out = new Outbox(config.self());
         epochs = new Epochs(out, disk.acceptedEpoch(), disk.currentEpoch(), disk.disk());
-        Check.that(disk.disk() != DurableState.UNLABELLED, "a disk has a label");
+        Invariants.that(disk.disk() != DurableState.UNLABELLED, "a disk has a label");
         configs = new ConfigHistory(config.quorum(), disk.snapshotConfig());
         history = new History(disk.floor(), disk.log(), disk.snapshotZxid(), configs);
         announcedConfig = config.quorum();
-        Check.that(Zxid.epoch(history.last()) <= epochs.accepted(), "history is never ahead of acceptedEpoch");
+        Invariants.that(Zxid.epoch(history.last()) <= epochs.accepted(), "history is never ahead of acceptedEpoch");
         announceConfig();
         state = new Looking(this);
         start();
@@ -63,7 +63,7 @@ public final class Zab {
      * @param understandsIfDurable whether it may be sent a {@link Message.CommitIfDurable}
      */
     public void onLinkUp(int peer, boolean understandsIfDurable) {
-        Check.that(!linked[peer], "a link comes up once before it goes down");
+        Invariants.that(!linked[peer], "a link comes up once before it goes down");
         linked[peer] = true;
         commitsIfDurable[peer] = understandsIfDurable;
         state.onLinkUp(peer);
@@ -71,7 +71,7 @@ public final class Zab {
 
     /** The link is lost, and with it what was under way; a new one may come. */
     public void onLinkDown(int peer) {
-        Check.that(linked[peer], "a link goes down once after it came up");
+        Invariants.that(linked[peer], "a link goes down once after it came up");
         linked[peer] = false;
         lastBonds[peer] = 0;
         state.onLinkDown(peer);
@@ -342,7 +342,7 @@ public final class Zab {
         }
     }
 
-    void become(State next) {
+    void become(RoleState next) {
         state.leave();
         out.dropGated();
         state = next;
@@ -370,7 +370,7 @@ public final class Zab {
     }
 
     void joinRound(long later) {
-        Check.that(later > round, "election rounds increase");
+        Invariants.that(later > round, "election rounds increase");
         round = later;
     }
 

@@ -143,7 +143,7 @@ public record EngineStatus(
     public record PastDivergences(int divergences, @Nullable String lastDivergence) {
         public static final PastDivergences NONE = new PastDivergences(0, null);
 
-        public PastDivergences after(Divergence divergence) {
+        public PastDivergences after(StateDivergenceException divergence) {
             return new PastDivergences(divergences + 1, divergence.getMessage());
         }
     }

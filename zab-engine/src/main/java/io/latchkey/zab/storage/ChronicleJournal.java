@@ -1,7 +1,7 @@
 package io.latchkey.zab.storage;
 
 import io.latchkey.zab.core.Proposal;
-import io.latchkey.zab.platform.BusyFiles;
+import io.latchkey.zab.platform.RetryingFileOps;
 import io.latchkey.zab.storage.Journal.JournalRecord;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -28,18 +28,18 @@ final class ChronicleJournal implements Journal {
     private final SegmentFiles files;
     private final SegmentGeometry geometry;
     private final int recordBytesMax;
-    private final SpareSegments spares;
+    private final SegmentPool spares;
     private final SecureRandom random = new SecureRandom();
     private final ByteBuffer encoded = ByteBuffer.allocate(ENCODED_BYTES);
     private final ArrayDeque<Segment> sealed = new ArrayDeque<>();
     private long sealedBytes;
 
     private SegmentWriter writer;
-    private SegmentPreparer next;
+    private SegmentPreallocator next;
     private int number;
     private int records = 1;
     private int forced = 1;
-    private SegmentHead head;
+    private SegmentHeader head;
 
     private long last;
     private JournalRecord.Epochs epochs;
@@ -50,7 +50,7 @@ final class ChronicleJournal implements Journal {
         this.files = files;
         this.geometry = SegmentGeometry.of(config);
         this.recordBytesMax = config.recordBytesMax();
-        this.spares = new SpareSegments(files, geometry.fileBytes(), config.freeBytesMin());
+        this.spares = new SegmentPool(files, geometry.fileBytes(), config.freeBytesMin());
         for (Segment segment : recovery.segments) {
             keep(segment);
         }
@@ -60,11 +60,11 @@ final class ChronicleJournal implements Journal {
         epochs = head.epochs();
         dropPrepared();
         // The shortest file is enough here, since nobody should wait for the start.
-        try (SegmentPreparer first = new SegmentPreparer(files, spares, number, geometry.smallFileBytes())) {
+        try (SegmentPreallocator first = new SegmentPreallocator(files, spares, number, geometry.smallFileBytes())) {
             first.finish();
         }
         writer = begin();
-        next = new SegmentPreparer(files, spares, number + 1, geometry.fileBytes());
+        next = new SegmentPreallocator(files, spares, number + 1, geometry.fileBytes());
     }
 
     /** Begins a new segment behind what was recovered. */
@@ -82,7 +82,7 @@ final class ChronicleJournal implements Journal {
      */
     private void dropPrepared() throws IOException {
         for (Path prepared : files.precreated().values()) {
-            BusyFiles.delete(prepared);
+            RetryingFileOps.delete(prepared);
         }
     }
 
@@ -155,7 +155,7 @@ final class ChronicleJournal implements Journal {
     }
 
     @Override
-    public void lendTo(DiskLoop loop) {
+    public void lendTo(AsyncDiskIo loop) {
         if (!closed && failure == null) {
             writer.lendTo(loop);
         }
@@ -189,11 +189,11 @@ final class ChronicleJournal implements Journal {
         writer.close();
         files.seal(number);
         number++;
-        head = new SegmentHead(records, last, epochs);
+        head = new SegmentHeader(records, last, epochs);
         writer = begin();
         records = 1;
         forced = 1;
-        next = new SegmentPreparer(files, spares, number + 1, geometry.fileBytes());
+        next = new SegmentPreallocator(files, spares, number + 1, geometry.fileBytes());
     }
 
     @Override
@@ -276,7 +276,7 @@ final class ChronicleJournal implements Journal {
     }
 
     private IOException failed(IOException e) {
-        failure = e instanceof DiskFull
+        failure = e instanceof DiskFullException
                 ? e
                 : new IOException(
                         "cannot write the journal in " + files.directory + ": " + e.getMessage()

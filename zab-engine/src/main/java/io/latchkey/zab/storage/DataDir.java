@@ -1,6 +1,6 @@
 package io.latchkey.zab.storage;
 
-import io.latchkey.zab.platform.BusyFiles;
+import io.latchkey.zab.platform.RetryingFileOps;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -70,7 +70,7 @@ final class DataDir implements AutoCloseable {
     @Override
     public void close() throws IOException {
         if (lockFile.isOpen()) {
-            BusyFiles.delete(path.resolve(OWNER_FILE));
+            RetryingFileOps.delete(path.resolve(OWNER_FILE));
             lockFile.close();
         }
     }

@@ -43,7 +43,7 @@ public final class DataFiles {
         if (journal == null && snapshots == null) {
             throw new NoSuchFileException(
                     dataDir + " contains no journal or snapshots; specify a server's data directory (data.dir) or a "
-                            + SetAside.PREFIX + "<n> directory inside it");
+                            + DataQuarantine.PREFIX + "<n> directory inside it");
         }
         return new DataFiles(journal, snapshots, DataDir.user(dataDir).orElse(null));
     }
@@ -84,7 +84,7 @@ public final class DataFiles {
         String problem = null;
         try {
             SnapshotFile.check(file, zxid);
-        } catch (Corruption | LaterFormat e) {
+        } catch (CorruptDataException | UnsupportedFormatException e) {
             problem = e.getMessage();
         }
         return new SnapshotReport(file, zxid, Files.size(file), problem);
@@ -102,7 +102,7 @@ public final class DataFiles {
                 JournalRecovery.of(new SegmentFiles(journal));
             }
             return null;
-        } catch (Corruption | LaterFormat e) {
+        } catch (CorruptDataException | UnsupportedFormatException e) {
             return e.getMessage();
         }
     }
@@ -115,10 +115,10 @@ public final class DataFiles {
         private static final Logger LOG = LoggerFactory.getLogger(JournalReader.class);
 
         private final NavigableMap<Integer, Path> paths;
-        private final NavigableMap<Integer, SegmentHead> heads = new TreeMap<>();
+        private final NavigableMap<Integer, SegmentHeader> heads = new TreeMap<>();
         private final RecordVisitor visitor;
         private final List<SegmentReport> reports = new ArrayList<>();
-        private @Nullable HistoryFold fold;
+        private @Nullable JournalReplayer fold;
         private @Nullable String problem;
 
         private JournalReader(NavigableMap<Integer, Path> paths, RecordVisitor visitor) {
@@ -131,7 +131,7 @@ public final class DataFiles {
             JournalReader reader = new JournalReader(new SegmentFiles(directory).segments(), visitor);
             reader.readHeads();
             reader.readSegments();
-            HistoryFold folded = reader.fold();
+            JournalReplayer folded = reader.fold();
             return new JournalReport(
                     reader.reports,
                     folded.epochs(),
@@ -147,7 +147,7 @@ public final class DataFiles {
                     if (first != null && JournalCodec.isHead(first)) {
                         heads.put(entry.getKey(), JournalCodec.head(first));
                     }
-                } catch (Corruption | LaterFormat e) {
+                } catch (CorruptDataException | UnsupportedFormatException e) {
                     LOG.debug("this error is reported when the segment is read", e);
                 }
             }
@@ -170,7 +170,7 @@ public final class DataFiles {
             try (SegmentScan scan = new SegmentScan(path, number)) {
                 try {
                     read(scan, number, path);
-                } catch (Corruption | LaterFormat e) {
+                } catch (CorruptDataException | UnsupportedFormatException e) {
                     found = String.valueOf(e.getMessage());
                     note(found);
                 }
@@ -190,8 +190,8 @@ public final class DataFiles {
                             new RecordVisitor.Position(
                                     path, scan.records() - 1, scan.position(), scan.records() <= counted));
                 } else if (fold == null && heads.containsKey(number)) {
-                    SegmentHead head = JournalCodec.head(record);
-                    fold = new HistoryFold(head.base(), head.epochs());
+                    SegmentHeader head = JournalCodec.head(record);
+                    fold = new JournalReplayer(head.base(), head.epochs());
                 }
             }
             if (number == paths.lastKey()) {
@@ -203,7 +203,7 @@ public final class DataFiles {
 
         /** How many records of the segment count, as the next one says; all if that does not. */
         private int counted(int number) {
-            SegmentHead next = heads.get(number + 1);
+            SegmentHeader next = heads.get(number + 1);
             return next == null ? Integer.MAX_VALUE : next.previousRecords();
         }
 
@@ -223,8 +223,8 @@ public final class DataFiles {
             fold().apply(step);
         }
 
-        private HistoryFold fold() {
-            return fold == null ? new HistoryFold(Zxid.NONE, JournalRecord.Epochs.NONE) : fold;
+        private JournalReplayer fold() {
+            return fold == null ? new JournalReplayer(Zxid.NONE, JournalRecord.Epochs.NONE) : fold;
         }
 
         /** The history is known up to the first problem only. */

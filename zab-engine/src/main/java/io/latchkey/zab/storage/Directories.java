@@ -1,8 +1,8 @@
 package io.latchkey.zab.storage;
 
-import io.latchkey.zab.platform.BusyFiles;
+import io.latchkey.zab.platform.FilePermissions;
 import io.latchkey.zab.platform.Platform;
-import io.latchkey.zab.platform.Rights;
+import io.latchkey.zab.platform.RetryingFileOps;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
@@ -53,7 +53,7 @@ final class Directories {
             createMissing(parent);
         }
         try {
-            Files.createDirectory(directory, Rights.of(directory, "rwx------"));
+            Files.createDirectory(directory, FilePermissions.of(directory, "rwx------"));
         } catch (FileAlreadyExistsException e) {
             if (!Files.isDirectory(directory)) {
                 throw e;
@@ -77,7 +77,7 @@ final class Directories {
 
     /** Renames, durably when it returns; what had the name {@code to} is gone. */
     static void moveDurably(Path from, Path to) throws IOException {
-        BusyFiles.move(from, to);
+        RetryingFileOps.move(from, to);
         force(parent(to));
         if (!parent(to).equals(parent(from))) {
             force(parent(from));

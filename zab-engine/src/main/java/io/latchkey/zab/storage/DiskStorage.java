@@ -30,7 +30,7 @@ public final class DiskStorage implements Storage {
 
     private final DiskConfig config;
     private final List<DataDir> held;
-    private final SetAside aside;
+    private final DataQuarantine aside;
     private SnapshotDir snapshots;
     private SegmentFiles segments;
     private @Nullable ChronicleJournal journal;
@@ -39,7 +39,7 @@ public final class DiskStorage implements Storage {
     private DiskStorage(DiskConfig config, List<DataDir> held) throws IOException {
         this.config = config;
         this.held = held;
-        this.aside = new SetAside(config.dataDir(), config.logDir());
+        this.aside = new DataQuarantine(config.dataDir(), config.logDir());
         Path unfinished = aside.finish();
         if (unfinished != null) {
             LOG.warn("finished an interrupted quarantine of corrupt files; they are now in {}", unfinished);
@@ -107,9 +107,9 @@ public final class DiskStorage implements Storage {
         }
         try {
             return recoverSound();
-        } catch (Corruption e) {
+        } catch (CorruptDataException e) {
             if (!config.copiesElsewhere()) {
-                throw new Corruption(e.what() + ". " + WHAT_TO_DO, e);
+                throw new CorruptDataException(e.what() + ". " + WHAT_TO_DO, e);
             }
             setAside(e.what());
             return recoverSound();
@@ -119,9 +119,9 @@ public final class DiskStorage implements Storage {
     /** Changes nothing before everything is found sound. */
     private DurableState recoverSound() throws IOException {
         JournalRecovery recovery = JournalRecovery.withLosses(segments);
-        HistoryFold fold = recovery.fold();
+        JournalReplayer fold = recovery.fold();
         checkJournalIsThere(recovery);
-        Corruption damage = recovery.losses.damage();
+        CorruptDataException damage = recovery.losses.damage();
         if (damage != null) {
             return recoverWithout(recovery, damage);
         }
@@ -138,7 +138,7 @@ public final class DiskStorage implements Storage {
         return fold.stateWith(snapshot);
     }
 
-    private DurableState recoverWithout(JournalRecovery recovery, Corruption damage) throws IOException {
+    private DurableState recoverWithout(JournalRecovery recovery, CorruptDataException damage) throws IOException {
         if (!config.copiesElsewhere() || recovery.losses.mayHidePromise(snapshots.list())) {
             throw damage;
         }
@@ -146,7 +146,7 @@ public final class DiskStorage implements Storage {
         repair = plan;
         List<Long> needed = plan.needed();
         if (!needed.isEmpty()) {
-            throw new MissingProposals(damage, needed, plan.left());
+            throw new MissingProposalsException(damage, needed, plan.left());
         }
         LOG.warn(
                 "{}. The affected records are not needed, and the segment is being rewritten. Check the disk",
@@ -165,7 +165,7 @@ public final class DiskStorage implements Storage {
         plan.repair(found, new SegmentRepair(segments));
     }
 
-    private static void write(JournalRecord step, Journal journal, HistoryFold fold) throws IOException {
+    private static void write(JournalRecord step, Journal journal, JournalReplayer fold) throws IOException {
         journal.append(step);
         journal.force();
         fold.apply(step);
@@ -175,7 +175,7 @@ public final class DiskStorage implements Storage {
     private void checkJournalIsThere(JournalRecovery recovery) throws IOException {
         for (long snapshot : snapshots.list()) {
             if (Zxid.epoch(snapshot) > recovery.fold().epochs().acceptedEpoch()) {
-                throw new Corruption("the journal in " + segments.directory + " is truncated or lost: it "
+                throw new CorruptDataException("the journal in " + segments.directory + " is truncated or lost: it "
                         + (recovery.segments.isEmpty()
                                 ? "is empty"
                                 : "has no epoch above "
@@ -203,15 +203,15 @@ public final class DiskStorage implements Storage {
     }
 
     /** Damage to the newest is no disaster while the journal reaches back to an older one. */
-    private long newestSound(HistoryFold fold) throws IOException {
+    private long newestSound(JournalReplayer fold) throws IOException {
         List<Long> candidates = new ArrayList<>(snapshots.list());
-        Map<Long, Corruption> damaged = new TreeMap<>();
+        Map<Long, CorruptDataException> damaged = new TreeMap<>();
         Long newest = fold.newestFitting(candidates);
         while (newest != null && newest != Zxid.NONE) {
             try {
                 snapshots.check(newest);
                 break;
-            } catch (Corruption e) {
+            } catch (CorruptDataException e) {
                 damaged.put(newest, e);
                 candidates.remove(newest);
                 newest = fold.newestFitting(candidates);
@@ -220,7 +220,7 @@ public final class DiskStorage implements Storage {
         if (newest == null) {
             throw noSnapshotFits(fold, damaged.values());
         }
-        for (Map.Entry<Long, Corruption> entry : damaged.entrySet()) {
+        for (Map.Entry<Long, CorruptDataException> entry : damaged.entrySet()) {
             LOG.warn(
                     "{}; no data is lost because the journal reaches back to {}; the file was retained as {}",
                     entry.getValue().getMessage(),
@@ -230,13 +230,14 @@ public final class DiskStorage implements Storage {
         return newest;
     }
 
-    private Corruption noSnapshotFits(HistoryFold fold, Iterable<Corruption> damaged) {
+    private CorruptDataException noSnapshotFits(JournalReplayer fold, Iterable<CorruptDataException> damaged) {
         StringBuilder what = new StringBuilder();
-        for (Corruption damage : damaged) {
+        for (CorruptDataException damage : damaged) {
             what.append("; ").append(damage.getMessage());
         }
-        return new Corruption("no snapshot matches the journal in " + segments.directory + ", which starts after "
-                + Zxid.toString(fold.floor()) + " and ends at " + Zxid.toString(fold.last()) + what);
+        return new CorruptDataException(
+                "no snapshot matches the journal in " + segments.directory + ", which starts after "
+                        + Zxid.toString(fold.floor()) + " and ends at " + Zxid.toString(fold.last()) + what);
     }
 
     @Override
@@ -289,11 +290,11 @@ public final class DiskStorage implements Storage {
     }
 
     /**
-     * A journal with {@link LostRecords}: which proposals it needs from other servers, and how they are written back.
+     * A journal with {@link JournalLossAnalyzer}: which proposals it needs from other servers, and how they are written back.
      */
     static final class JournalRepair {
         private final JournalRecovery recovery;
-        private final LostRecords losses;
+        private final JournalLossAnalyzer losses;
         private final long snapshot;
 
         /** @param snapshot zxid of a sound one that fits the history; what leads to it is not needed any more */
@@ -339,7 +340,7 @@ public final class DiskStorage implements Storage {
                 }
             }
             for (Map.Entry<Integer, Path> segment : recovery.paths.entrySet()) {
-                List<Gap> gaps = losses.gaps.stream()
+                List<CorruptRange> gaps = losses.gaps.stream()
                         .filter(gap -> gap.segment() == segment.getKey())
                         .toList();
                 if (!gaps.isEmpty()) {
@@ -353,7 +354,7 @@ public final class DiskStorage implements Storage {
          * What to write in the place of a lost record. If a snapshot covers it, the history starts after it. If it was
          * truncated later, its content doesn't matter, but there must be a record that can be truncated.
          */
-        private JournalRecord lost(Gap gap, long zxid, Map<Long, Proposal> found) {
+        private JournalRecord lost(CorruptRange gap, long zxid, Map<Long, Proposal> found) {
             if (gap.last() <= snapshot) {
                 return new JournalRecord.Install(gap.last());
             }

@@ -16,7 +16,7 @@ public interface Journal extends AutoCloseable {
     void force() throws IOException;
 
     /** Lets that loop make records durable that are appended on its thread, if it can. May wait for the disk. */
-    default void lendTo(DiskLoop loop) {
+    default void lendTo(AsyncDiskIo loop) {
         // a journal without files has none to lend
     }
 

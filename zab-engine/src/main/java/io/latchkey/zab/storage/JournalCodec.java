@@ -68,7 +68,7 @@ final class JournalCodec {
         return HEAD_BYTES + (record instanceof JournalRecord.Epochs ? EPOCHS_PAYLOAD_BYTES : 0);
     }
 
-    static byte[] encode(Position position, SegmentHead head) {
+    static byte[] encode(Position position, SegmentHeader head) {
         ByteBuffer out = ByteBuffer.allocate(HEAD_BYTES + HEAD_PAYLOAD_BYTES);
         put(start(out, position, HEAD, head.base()).putInt(head.previousRecords()), head.epochs());
         seal(out);
@@ -183,9 +183,9 @@ final class JournalCodec {
         return type(record) == HEAD && record.remaining() == HEAD_BYTES + HEAD_PAYLOAD_BYTES - missingBytes(record);
     }
 
-    static SegmentHead head(ByteBuffer record) {
+    static SegmentHeader head(ByteBuffer record) {
         int at = record.position();
-        return new SegmentHead(record.getInt(at + 32), record.getLong(at + 24), epochs(record, at + 36));
+        return new SegmentHeader(record.getInt(at + 32), record.getLong(at + 24), epochs(record, at + 36));
     }
 
     /** Null if a record with a right checksum says nothing that this version understands. */

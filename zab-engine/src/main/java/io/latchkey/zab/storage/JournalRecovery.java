@@ -1,7 +1,7 @@
 package io.latchkey.zab.storage;
 
 import io.latchkey.zab.core.Zxid;
-import io.latchkey.zab.platform.BusyFiles;
+import io.latchkey.zab.platform.RetryingFileOps;
 import io.latchkey.zab.storage.Journal.JournalRecord;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -34,8 +34,8 @@ final class JournalRecovery {
     /** What is there, by rising number; the next one to begin is not among them. */
     final ArrayList<Segment> segments = new ArrayList<>();
 
-    private HistoryFold fold = new HistoryFold(Zxid.NONE, JournalRecord.Epochs.NONE);
-    final LostRecords losses = new LostRecords();
+    private JournalReplayer fold = new JournalReplayer(Zxid.NONE, JournalRecord.Epochs.NONE);
+    final JournalLossAnalyzer losses = new JournalLossAnalyzer();
     private int lastRecords;
     private @Nullable Path unfinishedSegment;
     private StoredProposal.@Nullable OpenSegment found;
@@ -48,12 +48,12 @@ final class JournalRecovery {
     /**
      * Reads; changes nothing.
      *
-     * @throws Corruption naming file and place
-     * @throws LaterFormat if a later version of the program wrote it
+     * @throws CorruptDataException naming file and place
+     * @throws UnsupportedFormatException if a later version of the program wrote it
      */
     static JournalRecovery of(SegmentFiles files) throws IOException {
         JournalRecovery recovery = withLosses(files);
-        Corruption damage = recovery.losses.damage();
+        CorruptDataException damage = recovery.losses.damage();
         if (damage != null) {
             throw damage;
         }
@@ -67,7 +67,7 @@ final class JournalRecovery {
         return recovery;
     }
 
-    HistoryFold fold() {
+    JournalReplayer fold() {
         return fold;
     }
 
@@ -76,8 +76,8 @@ final class JournalRecovery {
     }
 
     /** What the next segment begins with. */
-    SegmentHead nextHead() {
-        return new SegmentHead(lastRecords, fold.last(), fold.epochs());
+    SegmentHeader nextHead() {
+        return new SegmentHeader(lastRecords, fold.last(), fold.epochs());
     }
 
     private Segment lastSegment() {
@@ -86,14 +86,14 @@ final class JournalRecovery {
 
     private void read() throws IOException {
         checkNoneIsMissing();
-        NavigableMap<Integer, SegmentHead> heads = heads();
-        for (Map.Entry<Integer, SegmentHead> entry : heads.entrySet()) {
+        NavigableMap<Integer, SegmentHeader> heads = heads();
+        for (Map.Entry<Integer, SegmentHeader> entry : heads.entrySet()) {
             int number = entry.getKey();
             if (segments.isEmpty()) {
-                SegmentHead head = entry.getValue();
-                fold = new HistoryFold(head.base(), head.epochs());
+                SegmentHeader head = entry.getValue();
+                fold = new JournalReplayer(head.base(), head.epochs());
             }
-            Map.Entry<Integer, SegmentHead> next = heads.higherEntry(number);
+            Map.Entry<Integer, SegmentHeader> next = heads.higherEntry(number);
             try (SegmentScan scan = new SegmentScan(path(number), number)) {
                 found = StoredProposal.OpenSegment.of(number, path(number));
                 if (next == null) {
@@ -124,21 +124,21 @@ final class JournalRecovery {
         checkNoneIsAbove(next, files.halfPrepared());
     }
 
-    private void checkNoneIsAbove(int next, NavigableMap<Integer, Path> prepared) throws Corruption {
+    private void checkNoneIsAbove(int next, NavigableMap<Integer, Path> prepared) throws CorruptDataException {
         Map.Entry<Integer, Path> above = prepared.higherEntry(next);
         if (above != null) {
             throw missing(next, above.getValue());
         }
     }
 
-    private Corruption missing(int number, Path proof) {
-        return new Corruption("the journal is corrupt: segment " + number + " is missing from " + files.directory
-                + ", although " + proof.getFileName() + " exists");
+    private CorruptDataException missing(int number, Path proof) {
+        return new CorruptDataException("the journal is corrupt: segment " + number + " is missing from "
+                + files.directory + ", although " + proof.getFileName() + " exists");
     }
 
     /** The heads of all segments; the last may have been cut short in its first write, and then does not count. */
-    private NavigableMap<Integer, SegmentHead> heads() throws IOException {
-        TreeMap<Integer, SegmentHead> heads = new TreeMap<>();
+    private NavigableMap<Integer, SegmentHeader> heads() throws IOException {
+        TreeMap<Integer, SegmentHeader> heads = new TreeMap<>();
         for (Map.Entry<Integer, Path> entry : paths.entrySet()) {
             int number = entry.getKey();
             try (SegmentScan scan = new SegmentScan(entry.getValue(), number)) {
@@ -160,7 +160,7 @@ final class JournalRecovery {
         return heads;
     }
 
-    private void readSealed(SegmentScan scan, SegmentHead next) throws IOException {
+    private void readSealed(SegmentScan scan, SegmentHeader next) throws IOException {
         int counted = next.previousRecords();
         while (scan.records() < counted) {
             ByteBuffer record = scan.next();
@@ -184,7 +184,7 @@ final class JournalRecovery {
         while (true) {
             ByteBuffer record = scan.next();
             if (record == null) {
-                Corruption damage = scan.damageHere();
+                CorruptDataException damage = scan.damageHere();
                 record = damage == null ? null : nextAfterGap(scan, damage, Integer.MAX_VALUE);
             }
             if (record == null) {
@@ -197,11 +197,12 @@ final class JournalRecovery {
         lastRecords = scan.records();
     }
 
-    private @Nullable ByteBuffer nextAfterGap(SegmentScan scan, Corruption damage, int counted) throws IOException {
+    private @Nullable ByteBuffer nextAfterGap(SegmentScan scan, CorruptDataException damage, int counted)
+            throws IOException {
         int first = scan.records();
         ByteBuffer next = scan.nextAfterGap(counted);
         int missing = scan.records() - first - (next == null ? 0 : 1);
-        losses.add(new Gap(scan.number, first, fold.last(), missing), damage, fold);
+        losses.add(new CorruptRange(scan.number, first, fold.last(), missing), damage, fold);
         return next;
     }
 
@@ -238,13 +239,13 @@ final class JournalRecovery {
             }
         }
         if (unfinishedSegment != null) {
-            BusyFiles.delete(unfinishedSegment);
+            RetryingFileOps.delete(unfinishedSegment);
         }
         for (Segment segment : segments) {
             files.seal(segment.number());
         }
         files.deleteHalfDone();
-        BusyFiles.delete(files.metadata());
+        RetryingFileOps.delete(files.metadata());
         files.force();
     }
 

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MemoryStorage implements Storage {
     private final ReentrantLock lock = new ReentrantLock();
-    private HistoryFold forced = new HistoryFold(Zxid.NONE, JournalRecord.Epochs.NONE);
+    private JournalReplayer forced = new JournalReplayer(Zxid.NONE, JournalRecord.Epochs.NONE);
     private final MemorySnapshots snapshots = new MemorySnapshots();
     private @Nullable MemoryJournal journal;
 
@@ -39,7 +39,7 @@ public final class MemoryStorage implements Storage {
             journal = new MemoryJournal(lock, forced);
             Long snapshot = forced.newestFitting(snapshots.list());
             if (snapshot == null) {
-                throw new Corruption("no snapshot at or after " + Zxid.toString(forced.floor())
+                throw new CorruptDataException("no snapshot at or after " + Zxid.toString(forced.floor())
                         + ", where the journal in memory starts");
             }
             if (snapshot > forced.last()) {
@@ -79,7 +79,7 @@ public final class MemoryStorage implements Storage {
         lock.lock();
         try {
             crash(0);
-            forced = new HistoryFold(Zxid.NONE, JournalRecord.Epochs.SET_ASIDE);
+            forced = new JournalReplayer(Zxid.NONE, JournalRecord.Epochs.SET_ASIDE);
             snapshots.purge(0);
         } finally {
             lock.unlock();
@@ -166,7 +166,7 @@ public final class MemoryStorage implements Storage {
         public <T> T read(long zxid, Reader<T> reader) throws IOException {
             byte[] body = bodies.get(zxid);
             if (body == null) {
-                throw new Corruption("no snapshot at " + Zxid.toString(zxid) + " in memory");
+                throw new CorruptDataException("no snapshot at " + Zxid.toString(zxid) + " in memory");
             }
             return reader.readFrom(new ByteArrayInputStream(body));
         }
@@ -182,11 +182,11 @@ public final class MemoryStorage implements Storage {
     /** The journal of a {@link MemoryStorage}, from one recovery to the next. */
     private static final class MemoryJournal implements Journal {
         private final ReentrantLock lock;
-        private final HistoryFold forced;
+        private final JournalReplayer forced;
         private final ArrayDeque<JournalRecord> unforced = new ArrayDeque<>();
         private boolean closed;
 
-        MemoryJournal(ReentrantLock lock, HistoryFold forced) {
+        MemoryJournal(ReentrantLock lock, JournalReplayer forced) {
             this.lock = lock;
             this.forced = forced;
         }
@@ -268,19 +268,20 @@ public final class MemoryStorage implements Storage {
         void crash(int keepUnforced) {
             try {
                 persist(Math.min(keepUnforced, unforced.size()));
-            } catch (Corruption e) {
+            } catch (CorruptDataException e) {
                 throw new IllegalStateException(e);
             }
             unforced.clear();
             closed = true;
         }
 
-        private void persist(int records) throws Corruption {
+        private void persist(int records) throws CorruptDataException {
             for (int i = 0; i < records; i++) {
                 JournalRecord record = unforced.remove();
                 String whyRefused = forced.whyRefused(record);
                 if (whyRefused != null) {
-                    throw new Corruption("the in-memory journal received an out-of-order record: " + whyRefused);
+                    throw new CorruptDataException(
+                            "the in-memory journal received an out-of-order record: " + whyRefused);
                 }
                 forced.apply(record);
             }

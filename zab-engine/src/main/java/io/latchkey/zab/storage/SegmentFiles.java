@@ -1,6 +1,6 @@
 package io.latchkey.zab.storage;
 
-import io.latchkey.zab.platform.BusyFiles;
+import io.latchkey.zab.platform.RetryingFileOps;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -74,7 +74,7 @@ final class SegmentFiles {
         for (var active : numbered(ACTIVE).entrySet()) {
             Path twin = segments.put(active.getKey(), active.getValue());
             if (twin != null) {
-                throw new Corruption("the journal contains the same segment twice, as " + twin + " and "
+                throw new CorruptDataException("the journal contains the same segment twice, as " + twin + " and "
                         + active.getValue() + "; remove the one that was copied from elsewhere");
             }
         }
@@ -106,7 +106,7 @@ final class SegmentFiles {
     void seal(int number) throws IOException {
         Path active = active(number);
         if (Files.exists(active)) {
-            BusyFiles.move(active, sealed(number));
+            RetryingFileOps.move(active, sealed(number));
         }
     }
 
@@ -114,7 +114,7 @@ final class SegmentFiles {
     void deleteHalfDone() throws IOException {
         for (String suffix : new String[] {ZERO, REPAIRED, SPARE}) {
             for (Path entry : numbered(suffix).values()) {
-                BusyFiles.delete(entry);
+                RetryingFileOps.delete(entry);
             }
         }
     }

@@ -19,17 +19,17 @@ import java.util.List;
 final class SegmentRepair {
     /** What a missing record said. */
     interface Lost {
-        JournalRecord at(Gap gap, long zxid);
+        JournalRecord at(CorruptRange gap, long zxid);
     }
 
     private final SegmentFiles files;
-    private final SetAside.Mover mover;
+    private final DataQuarantine.Mover mover;
 
     SegmentRepair(SegmentFiles files) {
         this(files, Directories::moveDurably);
     }
 
-    SegmentRepair(SegmentFiles files, SetAside.Mover mover) {
+    SegmentRepair(SegmentFiles files, DataQuarantine.Mover mover) {
         this.files = files;
         this.mover = mover;
     }
@@ -38,7 +38,7 @@ final class SegmentRepair {
      * @param old file of the segment
      * @param gaps of this segment, rising; as the recovery found them, and nothing has changed since
      */
-    void repair(int number, Path old, List<Gap> gaps, Lost lost) throws IOException {
+    void repair(int number, Path old, List<CorruptRange> gaps, Lost lost) throws IOException {
         Path anew = files.repaired(number);
         try (SegmentScan scan = new SegmentScan(old, number);
                 FileChannel file = FileChannel.open(
@@ -54,12 +54,13 @@ final class SegmentRepair {
         mover.move(anew, old);
     }
 
-    private static void copy(SegmentScan scan, List<Gap> gaps, Lost lost, OutputStream out) throws IOException {
+    private static void copy(SegmentScan scan, List<CorruptRange> gaps, Lost lost, OutputStream out)
+            throws IOException {
         int next = 0;
         while (true) {
             ByteBuffer record = scan.next();
             if (record == null && next < gaps.size() && gaps.get(next).ordinal() == scan.records()) {
-                Gap gap = gaps.get(next++);
+                CorruptRange gap = gaps.get(next++);
                 write(gap, lost, out);
                 record = scan.nextAfterGap(gap.end() + 1);
             }
@@ -72,7 +73,7 @@ final class SegmentRepair {
         }
     }
 
-    private static void write(Gap gap, Lost lost, OutputStream out) throws IOException {
+    private static void write(CorruptRange gap, Lost lost, OutputStream out) throws IOException {
         for (int i = 0; i < gap.count(); i++) {
             int ordinal = gap.ordinal() + i;
             // All before it is durable when this file gets its name.

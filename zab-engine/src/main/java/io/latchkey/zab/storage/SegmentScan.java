@@ -27,7 +27,7 @@ final class SegmentScan implements AutoCloseable {
     private long position;
     private long start;
     private int records;
-    private long mark = SegmentMark.NONE; // once there is a record
+    private long mark = SegmentSalt.NONE; // once there is a record
 
     SegmentScan(Path path, int number) throws IOException {
         this.path = path;
@@ -54,7 +54,7 @@ final class SegmentScan implements AutoCloseable {
     @Nullable
     ByteBuffer next() throws IOException {
         long at = position;
-        long before = SegmentMark.NONE;
+        long before = SegmentSalt.NONE;
         while (at + 4 <= file.size) {
             int header = file.at(at, 4).order(ByteOrder.LITTLE_ENDIAN).getInt();
             int length = header & LENGTH;
@@ -62,8 +62,8 @@ final class SegmentScan implements AutoCloseable {
                 return null;
             }
             long end = at + 4 + length;
-            if ((header & SegmentMark.META) == 0) {
-                return before == mark || mark == SegmentMark.NONE ? record(at + 4, length, end) : null;
+            if ((header & SegmentSalt.META) == 0) {
+                return before == mark || mark == SegmentSalt.NONE ? record(at + 4, length, end) : null;
             }
             before = markAt(at, header);
             at = aligned(end);
@@ -100,8 +100,8 @@ final class SegmentScan implements AutoCloseable {
     private long markOfSegment() throws IOException {
         long first = markAt(position);
         long second =
-                first == SegmentMark.NONE ? first : markAt(position + SegmentMark.bytes(position, headerAt(position)));
-        return second == first || second == SegmentMark.NONE ? first : SegmentMark.NONE;
+                first == SegmentSalt.NONE ? first : markAt(position + SegmentSalt.bytes(position, headerAt(position)));
+        return second == first || second == SegmentSalt.NONE ? first : SegmentSalt.NONE;
     }
 
     private int headerAt(long document) throws IOException {
@@ -116,9 +116,9 @@ final class SegmentScan implements AutoCloseable {
 
     /** Of the document that begins there with that int. */
     private long markAt(long document, int header) throws IOException {
-        int bytes = SegmentMark.bytes(document, header);
+        int bytes = SegmentSalt.bytes(document, header);
         return bytes == 0 || document + bytes > file.size
-                ? SegmentMark.NONE
+                ? SegmentSalt.NONE
                 : file.at(document + bytes - Long.BYTES, Long.BYTES)
                         .order(ByteOrder.LITTLE_ENDIAN)
                         .getLong();
@@ -126,8 +126,8 @@ final class SegmentScan implements AutoCloseable {
 
     /** Whether a record that begins there is one of this segment, and not of what the file held before. */
     private boolean isMarked(long record) throws IOException {
-        long at = record - SegmentMark.TO_RECORD_BYTES;
-        return mark == SegmentMark.NONE
+        long at = record - SegmentSalt.TO_RECORD_BYTES;
+        return mark == SegmentSalt.NONE
                 || (at >= 0
                         && file.at(at, Long.BYTES)
                                         .order(ByteOrder.LITTLE_ENDIAN)
@@ -138,11 +138,11 @@ final class SegmentScan implements AutoCloseable {
     /**
      * Called when {@link #next} gave null: whether something was there that must not be missing.
      *
-     * @throws Corruption naming the file and the place
-     * @throws LaterFormat if it is a record that a later version wrote
+     * @throws CorruptDataException naming the file and the place
+     * @throws UnsupportedFormatException if it is a record that a later version wrote
      */
     void checkEnd() throws IOException {
-        Corruption damage = damageHere();
+        CorruptDataException damage = damageHere();
         if (damage != null) {
             throw damage;
         }
@@ -153,7 +153,7 @@ final class SegmentScan implements AutoCloseable {
      * records behind a hole prove nothing; but one that was written when the missing record was already durable does.
      */
     @Nullable
-    Corruption damageHere() throws IOException {
+    CorruptDataException damageHere() throws IOException {
         long at = find(record -> JournalCodec.forced(record) > records);
         return at < 0
                 ? null
@@ -183,8 +183,8 @@ final class SegmentScan implements AutoCloseable {
      * Where the first whole record of that kind begins, wherever it is behind the last one given; -1 if there is none.
      */
     private long find(Predicate<ByteBuffer> kind) throws IOException {
-        int step = mark == SegmentMark.NONE ? 4 : SegmentMark.ALIGNMENT;
-        int toRecord = mark == SegmentMark.NONE ? 0 : SegmentMark.TO_RECORD_BYTES;
+        int step = mark == SegmentSalt.NONE ? 4 : SegmentSalt.ALIGNMENT;
+        int toRecord = mark == SegmentSalt.NONE ? 0 : SegmentSalt.TO_RECORD_BYTES;
         long end = file.size - toRecord - JournalCodec.HEAD_BYTES + 1;
         for (long at = (position + step - 1) / step * step; at < end; ) {
             if (isPageOfZeros(at)) {
@@ -227,28 +227,28 @@ final class SegmentScan implements AutoCloseable {
     }
 
     /** A whole record of a later version is neither torn nor damaged, and cutting it off would forget it. */
-    private void checkVersion(ByteBuffer record) throws LaterFormat {
+    private void checkVersion(ByteBuffer record) throws UnsupportedFormatException {
         int version = JournalCodec.version(record);
         if (version > JournalCodec.VERSION) {
             String what = "record " + JournalCodec.ordinal(record) + " in " + path;
-            throw new LaterFormat(what, version, JournalCodec.VERSION);
+            throw new UnsupportedFormatException(what, version, JournalCodec.VERSION);
         }
     }
 
     /** The record behind the last one that {@link #next} gave is not there, and should be. */
-    Corruption damage(String proof) {
-        return new Corruption("the journal is corrupt: in " + path + " record " + records + ", at offset " + position
-                + ", is missing or has a wrong checksum, and " + proof);
+    CorruptDataException damage(String proof) {
+        return new CorruptDataException("the journal is corrupt: in " + path + " record " + records + ", at offset "
+                + position + ", is missing or has a wrong checksum, and " + proof);
     }
 
     /** What {@link #next} gave last is whole and says something that this version does not know. */
-    LaterFormat unknown() {
-        return new LaterFormat("record " + (records - 1) + " in " + path, "unknown record type");
+    UnsupportedFormatException unknown() {
+        return new UnsupportedFormatException("record " + (records - 1) + " in " + path, "unknown record type");
     }
 
     /** What {@link #next} gave last is whole, but cannot be. */
-    Corruption contradiction(String what) {
-        return new Corruption("the journal is inconsistent: in " + path + " record " + (records - 1)
+    CorruptDataException contradiction(String what) {
+        return new CorruptDataException("the journal is inconsistent: in " + path + " record " + (records - 1)
                 + ", which ends at offset " + position + ": " + what);
     }
 
@@ -300,7 +300,7 @@ final class SegmentScan implements AutoCloseable {
                     // short reads are legal
                 }
             } catch (IOException e) {
-                throw new Corruption(
+                throw new CorruptDataException(
                         "cannot read " + path + " after offset " + (offset + window.position()) + ": " + e.getMessage(),
                         e);
             }

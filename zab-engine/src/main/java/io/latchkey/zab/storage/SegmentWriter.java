@@ -43,14 +43,14 @@ final class SegmentWriter implements AutoCloseable {
     /** Documents begin at multiples of it. */
     private static final int ALIGNMENT = 4;
 
-    private static final int DOCUMENT_OVERHEAD_BYTES = SegmentMark.BYTES_MAX + 2 * ALIGNMENT;
+    private static final int DOCUMENT_OVERHEAD_BYTES = SegmentSalt.BYTES_MAX + 2 * ALIGNMENT;
 
     private final SegmentGeometry geometry;
     private final Path path;
     private final long fileBytes;
     private final BlockWriter file;
     private final long mark;
-    private final ByteBuffer marked = ByteBuffer.allocate(SegmentMark.BYTES_MAX).order(ByteOrder.LITTLE_ENDIAN);
+    private final ByteBuffer marked = ByteBuffer.allocate(SegmentSalt.BYTES_MAX).order(ByteOrder.LITTLE_ENDIAN);
     private final Bytes<ByteBuffer> document = Bytes.elasticByteBuffer(1 << 12);
     private final Wire wire = WireType.BINARY_LIGHT.apply(document);
 
@@ -67,7 +67,7 @@ final class SegmentWriter implements AutoCloseable {
      * Takes the prepared file of that number and writes {@code head} to it, durably. No file of the directory may be
      * active.
      *
-     * @param mark see {@link SegmentMark}
+     * @param mark see {@link SegmentSalt}
      */
     static SegmentWriter begin(SegmentFiles files, int number, SegmentGeometry geometry, byte[] head, long mark)
             throws IOException {
@@ -117,7 +117,7 @@ final class SegmentWriter implements AutoCloseable {
     private static void fillMetadata(SegmentFiles files) throws IOException {
         try (FileChannel metadata =
                 FileChannel.open(files.metadata(), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
-            new Zeros().fill(metadata, 0, METADATA_BYTES);
+            new ZeroFiller().fill(metadata, 0, METADATA_BYTES);
             metadata.truncate(METADATA_BYTES);
         }
     }
@@ -159,7 +159,7 @@ final class SegmentWriter implements AutoCloseable {
     }
 
     private void writeMark() throws IOException {
-        SegmentMark.put(marked.clear(), file.position(), mark);
+        SegmentSalt.put(marked.clear(), file.position(), mark);
         file.write(marked.flip());
     }
 
@@ -174,7 +174,7 @@ final class SegmentWriter implements AutoCloseable {
         return end <= usableBytes() && file.takesAtOnce(end - position());
     }
 
-    void lendTo(DiskLoop loop) {
+    void lendTo(AsyncDiskIo loop) {
         file.lendTo(loop);
     }
 
@@ -293,7 +293,7 @@ final class SegmentWriter implements AutoCloseable {
         /** For an event loop to open; null if none can. */
         private @Nullable Path path;
 
-        private DiskLoop.@Nullable File onLoop;
+        private AsyncDiskIo.@Nullable File onLoop;
         /** The first block that is not full, and what comes behind it. */
         private final ByteBuffer buffer =
                 ByteBuffer.allocateDirect(BUFFER_BYTES + BLOCK_BYTES).alignedSlice(BLOCK_BYTES);
@@ -391,7 +391,7 @@ final class SegmentWriter implements AutoCloseable {
         }
 
         /** Lets that loop make durable what is written, if it can open the file. */
-        void lendTo(DiskLoop loop) {
+        void lendTo(AsyncDiskIo loop) {
             if (onLoop == null && path != null) {
                 try {
                     onLoop = loop.open(path);

@@ -1,6 +1,6 @@
 package io.latchkey.zab.storage;
 
-import io.latchkey.zab.platform.BusyFiles;
+import io.latchkey.zab.platform.RetryingFileOps;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -29,7 +29,7 @@ final class SnapshotDir implements SnapshotStore {
     static SnapshotDir open(Path directory) throws IOException {
         for (Path entry : Directories.list(directory)) {
             if (entry.getFileName().toString().matches(NAME + "(" + WRITING + "|" + RECEIVING + "[0-9]+)")) {
-                BusyFiles.delete(entry);
+                RetryingFileOps.delete(entry);
             }
         }
         return new SnapshotDir(directory);
@@ -69,13 +69,13 @@ final class SnapshotDir implements SnapshotStore {
 
         @Override
         public void publish() throws IOException {
-            BusyFiles.move(path, file(zxid, ""));
+            RetryingFileOps.move(path, file(zxid, ""));
             Directories.force(directory);
         }
 
         @Override
         public void discard() throws IOException {
-            BusyFiles.delete(path);
+            RetryingFileOps.delete(path);
         }
     }
 
@@ -89,7 +89,7 @@ final class SnapshotDir implements SnapshotStore {
         return SnapshotFile.read(file(zxid, ""), zxid, reader);
     }
 
-    /** @throws Corruption naming file and damage if the snapshot is missing or not as it was written */
+    /** @throws CorruptDataException naming file and damage if the snapshot is missing or not as it was written */
     void check(long zxid) throws IOException {
         SnapshotFile.check(file(zxid, ""), zxid);
     }
@@ -97,7 +97,7 @@ final class SnapshotDir implements SnapshotStore {
     /** Keeps a damaged snapshot for people to look at, out of the way of {@link #list} and {@link #purge}. */
     Path setAside(long zxid) throws IOException {
         Path aside = file(zxid, DAMAGED);
-        BusyFiles.move(file(zxid, ""), aside);
+        RetryingFileOps.move(file(zxid, ""), aside);
         Directories.force(directory);
         return aside;
     }
@@ -106,7 +106,7 @@ final class SnapshotDir implements SnapshotStore {
     public void purge(int keep) throws IOException {
         NavigableMap<Long, Path> files = files();
         while (files.size() > keep) {
-            BusyFiles.delete(files.pollFirstEntry().getValue());
+            RetryingFileOps.delete(files.pollFirstEntry().getValue());
         }
         Directories.force(directory);
     }

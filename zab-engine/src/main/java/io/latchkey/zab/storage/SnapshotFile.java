@@ -75,7 +75,7 @@ final class SnapshotFile {
      * Gives the body to the reader while it is checked; damage that the reader does not stumble over is found at the
      * end.
      *
-     * @throws Corruption naming the file and the damage
+     * @throws CorruptDataException naming the file and the damage
      */
     static <T> T read(Path path, long zxid, SnapshotStore.Reader<T> reader) throws IOException {
         try (FileChannel file = FileChannel.open(path, StandardOpenOption.READ)) {
@@ -92,18 +92,18 @@ final class SnapshotFile {
             }
             return result;
         } catch (NoSuchFileException e) {
-            throw new Corruption("snapshot " + path + " not found", e);
+            throw new CorruptDataException("snapshot " + path + " not found", e);
         }
     }
 
-    /** @throws Corruption if the file is missing, or anything in it is not as it was written */
+    /** @throws CorruptDataException if the file is missing, or anything in it is not as it was written */
     static void check(Path path, long zxid) throws IOException {
         try (FileChannel file = FileChannel.open(path, StandardOpenOption.READ)) {
             if (checkEnds(path, file, zxid) != crc(file, file.size() - CRC_BYTES)) {
                 throw damaged(path, "checksum mismatch");
             }
         } catch (NoSuchFileException e) {
-            throw new Corruption("snapshot " + path + " not found", e);
+            throw new CorruptDataException("snapshot " + path + " not found", e);
         }
     }
 
@@ -111,7 +111,7 @@ final class SnapshotFile {
      * Checks the head and the tail, but not the content.
      *
      * @return the checksum that was written
-     * @throws LaterFormat if a later version has written the file: it is not damaged
+     * @throws UnsupportedFormatException if a later version has written the file: it is not damaged
      */
     private static int checkEnds(Path path, FileChannel file, long zxid) throws IOException {
         long size = file.size();
@@ -121,7 +121,7 @@ final class SnapshotFile {
         ByteBuffer head = bytesAt(file, 0, HEAD_BYTES);
         int version = head.getInt(4);
         if (head.getInt(0) == MAGIC && version > VERSION && isWhole(file)) {
-            throw new LaterFormat("the snapshot " + path, version, VERSION);
+            throw new UnsupportedFormatException("the snapshot " + path, version, VERSION);
         }
         if (version < OLDEST_VERSION || !head.equals(head(version, zxid))) {
             throw damaged(path, "the header is not that of a snapshot at " + Zxid.toString(zxid));
@@ -177,8 +177,8 @@ final class SnapshotFile {
         return ByteBuffer.allocate(Integer.BYTES).putInt(value).array();
     }
 
-    private static Corruption damaged(Path path, String how) {
-        return new Corruption("the snapshot " + path + " is corrupt: " + how);
+    private static CorruptDataException damaged(Path path, String how) {
+        return new CorruptDataException("the snapshot " + path + " is corrupt: " + how);
     }
 
     /**

@@ -32,14 +32,14 @@ final class SnapshotStream extends InputStream {
         if (header.remaining() < HEAD_BYTES
                 || header.getInt(0) != SnapshotFile.MAGIC
                 || header.getInt(4) < SnapshotFile.OLDEST_VERSION) {
-            throw new Corruption(name + " does not start with a snapshot header");
+            throw new CorruptDataException(name + " does not start with a snapshot header");
         }
         int version = header.getInt(4);
         SnapshotStream body = new SnapshotStream(source);
         body.crc.update(header);
         if (version > SnapshotFile.VERSION) {
             body.verify(name);
-            throw new LaterFormat(name, version, SnapshotFile.VERSION);
+            throw new UnsupportedFormatException(name, version, SnapshotFile.VERSION);
         }
         T result;
         try {
@@ -56,11 +56,11 @@ final class SnapshotStream extends InputStream {
         transferTo(OutputStream.nullOutputStream());
         ByteBuffer trailer = ByteBuffer.wrap(buffer, position, limit - position);
         if (trailer.remaining() < TAIL_BYTES || trailer.getLong() != bodyBytes) {
-            throw new Corruption(name + " is truncated or has trailing bytes");
+            throw new CorruptDataException(name + " is truncated or has trailing bytes");
         }
         crc.update(buffer, position, TAIL_BYTES - CRC_BYTES);
         if (trailer.getInt() != (int) crc.getValue()) {
-            throw new Corruption(name + " is corrupt: checksum mismatch");
+            throw new CorruptDataException(name + " is corrupt: checksum mismatch");
         }
     }
 

@@ -11,7 +11,7 @@ public interface Storage extends AutoCloseable {
      * Reads what is there, cuts a torn tail, and makes the journal ready to append; once, before anything else,
      * and again after {@link #setAside} or {@link #repair}.
      *
-     * @throws MissingProposals if all that is damaged can be repaired with what other servers have; nothing has changed
+     * @throws MissingProposalsException if all that is damaged can be repaired with what other servers have; nothing has changed
      *     then
      * @throws IOException naming file and damage when something in the middle is damaged or missing, and no other
      *     server is known to have it
@@ -22,7 +22,7 @@ public interface Storage extends AutoCloseable {
      * Puts back what {@link #recover} has missed. Durable when it returns; a crash in the middle leaves a journal that
      * has all of it, or still misses some.
      *
-     * @param found all {@link MissingProposals#zxids}, from whatever server
+     * @param found all {@link MissingProposalsException#zxids}, from whatever server
      */
     void repair(List<Proposal> found) throws IOException;
 

@@ -64,8 +64,8 @@ final class StoredProposal extends Proposal {
                 && append.proposal().zxid() == zxid()) {
             return append.proposal().txn();
         }
-        throw new UncheckedIOException(new Corruption("the journal is corrupt: segment " + segment.number() + " had "
-                + this + " at offset " + offset + " at startup, but no longer does"));
+        throw new UncheckedIOException(new CorruptDataException("the journal is corrupt: segment " + segment.number()
+                + " had " + this + " at offset " + offset + " at startup, but no longer does"));
     }
 
     @Override

@@ -294,14 +294,14 @@ public final class DataTree {
      * Applies a transaction that a leader has decided.
      *
      * @param zxid above {@link #zxid()}
-     * @throws Inconsistency if the transaction does not fit this tree or leads to another digest than the leader's
+     * @throws InconsistentStateException if the transaction does not fit this tree or leads to another digest than the leader's
      */
     public Applied apply(long zxid, TxnRecord txn) {
         TreeEdit edit = TreeEdit.next(this, zxid, txn.timeMs());
         Result result = edit.apply(txn.txn());
         DataTree next = edit.tree();
         if (next.digest() != txn.digest()) {
-            throw new Inconsistency("the local digest after " + Long.toHexString(zxid) + " is "
+            throw new InconsistentStateException("the local digest after " + Long.toHexString(zxid) + " is "
                     + Long.toHexString(next.digest()) + ", but the leader's is " + Long.toHexString(txn.digest()));
         }
         return new Applied(next, result, edit.changes());

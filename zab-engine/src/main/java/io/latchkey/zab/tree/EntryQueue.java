@@ -144,7 +144,7 @@ public final class EntryQueue {
             less = rank == null ? null : line.removing(rank, name);
         }
         if (less == null) {
-            throw new Inconsistency("queue entry " + name + " is not in a queue");
+            throw new InconsistentStateException("queue entry " + name + " is not in a queue");
         }
         return less;
     }

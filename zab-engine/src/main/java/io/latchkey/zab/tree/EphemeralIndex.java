@@ -45,7 +45,7 @@ final class EphemeralIndex {
     EphemeralIndex removing(long owner, String path) {
         PersistentSet<String> paths = byOwner.getOrDefault(owner, NO_PATHS);
         if (!paths.contains(path)) {
-            throw new Inconsistency("ephemeral " + path + " does not belong to any session");
+            throw new InconsistentStateException("ephemeral " + path + " does not belong to any session");
         }
         PersistentSet<String> rest = paths.removing(path);
         return new EphemeralIndex(rest.isEmpty() ? byOwner.removing(owner) : byOwner.putting(owner, rest), count - 1);

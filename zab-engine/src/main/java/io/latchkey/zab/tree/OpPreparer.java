@@ -78,7 +78,7 @@ final class OpPreparer {
             return failed(ErrorCode.BAD_ARGUMENTS);
         }
         ZNode there = tree.node(finalPath);
-        if (there != null && !UnusedNodes.isVacant(finalPath, there, caller)) {
+        if (there != null && !HiddenDefaultNodes.isVacant(finalPath, there, caller)) {
             return failed(ErrorCode.NODE_EXISTS);
         }
         if (!parent.kind().bearsChildren()) {

@@ -29,7 +29,7 @@ public final class Preparer {
      *
      * @param zxid the one that the proposal will get, above that of {@code ahead}
      * @param timeMs the leader's clock
-     * @throws Inconsistency if {@code zxid} is not above, or if a rule adds what does not fit the tree: both are bugs
+     * @throws InconsistentStateException if {@code zxid} is not above, or if a rule adds what does not fit the tree: both are bugs
      */
     public Prepared prepare(
             DataTree ahead, long zxid, int originServer, long originNumber, long timeMs, Submission submission) {
@@ -225,7 +225,7 @@ public final class Preparer {
                     : extended(txn);
         }
 
-        /** In the place of an {@link UnusedNodes} node, in steps that all versions know. */
+        /** In the place of an {@link HiddenDefaultNodes} node, in steps that all versions know. */
         private Decision instead(Txn.Create create) {
             Txn.Delete delete = new Txn.Delete(create.path());
             Result deleted = edit.apply(delete);
@@ -317,7 +317,7 @@ public final class Preparer {
 
         /** All ops or none, as a multi; they are decided upon one by one like any create. */
         private Decision acquire(Request.Acquire r) {
-            Acquisition acquisition = new Acquisition(ahead, submission.sessionId(), r);
+            LockAcquirePlan acquisition = new LockAcquirePlan(ahead, submission.sessionId(), r);
             ErrorCode problem = acquisition.problem();
             if (problem != null) {
                 return Decision.failed(problem);
@@ -341,7 +341,7 @@ public final class Preparer {
         /** Creates the permits or, if they are not free, an entry in the queue. */
         private Decision takePermits(Request.TakePermits r) {
             Permits permits = Permits.withQueue(r.entry().queue());
-            Acquisition acquisition = new Acquisition(
+            LockAcquirePlan acquisition = new LockAcquirePlan(
                     ahead,
                     submission.sessionId(),
                     new Request.Acquire(List.of(r.entry()), r.acl(), false, r.retried()));
@@ -381,9 +381,9 @@ public final class Preparer {
         }
 
         private @Nullable ErrorCode addContainers(
-                List<Decision> done, Acquisition acquisition, Request.NewEntry entry) {
+                List<Decision> done, LockAcquirePlan acquisition, Request.NewEntry entry) {
             ErrorCode problem = null;
-            for (String path : Acquisition.containers(entry)) {
+            for (String path : LockAcquirePlan.containers(entry)) {
                 if (problem == null && edit.node(path) == null) {
                     problem = add(done, acquisition.createContainer(path));
                 }

@@ -17,26 +17,28 @@ final class StoredChildren implements Children {
     private static final int PASSING_BLOCKS_MAX = 16;
 
     /** By rising names. */
-    private final Block[] blocks;
+    private final PackedChildren[] blocks;
 
     /** How many children the blocks have. */
     private final int inBlocks;
 
     private final TrieChildren others;
 
-    private StoredChildren(Block[] blocks, int inBlocks, TrieChildren others) {
+    private StoredChildren(PackedChildren[] blocks, int inBlocks, TrieChildren others) {
         this.blocks = blocks;
         this.inBlocks = inBlocks;
         this.others = others;
     }
 
     /** @param blocks by rising names */
-    static Children of(List<Block> blocks) {
+    static Children of(List<PackedChildren> blocks) {
         int size = 0;
-        for (Block block : blocks) {
+        for (PackedChildren block : blocks) {
             size += block.size;
         }
-        return size == 0 ? Children.NONE : new StoredChildren(blocks.toArray(new Block[0]), size, TrieChildren.EMPTY);
+        return size == 0
+                ? Children.NONE
+                : new StoredChildren(blocks.toArray(new PackedChildren[0]), size, TrieChildren.EMPTY);
     }
 
     @Override
@@ -61,7 +63,7 @@ final class StoredChildren implements Children {
             return Collections.unmodifiableList(blocks[0].names());
         }
         List<String> names = new ArrayList<>(size());
-        for (Block block : blocks) {
+        for (PackedChildren block : blocks) {
             names.addAll(block.names());
         }
         names.addAll(others.names());
@@ -91,7 +93,7 @@ final class StoredChildren implements Children {
 
     @Override
     public void forEachParent(Consumer<ZNode> action) {
-        for (Block block : blocks) {
+        for (PackedChildren block : blocks) {
             block.forEachParent(action);
         }
         others.forEachParent(action);
@@ -102,7 +104,7 @@ final class StoredChildren implements Children {
         if (blocks.length > PASSING_BLOCKS_MAX) {
             return this;
         }
-        Block[] copies = new Block[blocks.length];
+        PackedChildren[] copies = new PackedChildren[blocks.length];
         Arrays.setAll(copies, i -> blocks[i].passing());
         return new StoredChildren(copies, inBlocks, others);
     }
@@ -113,7 +115,7 @@ final class StoredChildren implements Children {
         if (blocks.length == 1) {
             return more;
         }
-        Block[] rest = new Block[blocks.length - 1];
+        PackedChildren[] rest = new PackedChildren[blocks.length - 1];
         System.arraycopy(blocks, 0, rest, 0, at);
         System.arraycopy(blocks, at + 1, rest, at, rest.length - at);
         return new StoredChildren(rest, inBlocks - blocks[at].size, more);

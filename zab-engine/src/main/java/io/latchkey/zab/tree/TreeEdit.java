@@ -56,7 +56,7 @@ final class TreeEdit {
     /** The next transaction's edit: {@code zxid} must come after the tree's own. */
     static TreeEdit next(DataTree from, long zxid, long timeMs) {
         if (zxid <= from.zxid()) {
-            throw new Inconsistency("zxid " + Long.toHexString(zxid) + " is not after the tree's zxid "
+            throw new InconsistentStateException("zxid " + Long.toHexString(zxid) + " is not after the tree's zxid "
                     + Long.toHexString(from.zxid()));
         }
         return new TreeEdit(from, zxid, timeMs);
@@ -94,7 +94,7 @@ final class TreeEdit {
         return DataTree.find(root, path);
     }
 
-    /** Does what {@code txn} says; what does not fit is an {@link Inconsistency}. */
+    /** Does what {@code txn} says; what does not fit is an {@link InconsistentStateException}. */
     Result apply(Txn txn) {
         made = null;
         if (txn instanceof Txn.SetData t) {
@@ -126,7 +126,7 @@ final class TreeEdit {
         } else if (txn instanceof Txn.Noop) {
             return new Result.Done();
         }
-        throw new Inconsistency("unknown transaction " + txn.getClass());
+        throw new InconsistentStateException("unknown transaction " + txn.getClass());
     }
 
     private Result multi(Txn.Multi multi) {
@@ -155,14 +155,14 @@ final class TreeEdit {
         ZNode parent = way.node;
         String name = ZPath.name(path);
         if (parent.child(name) != null) {
-            throw new Inconsistency("cannot create " + path + ": the znode already exists");
+            throw new InconsistentStateException("cannot create " + path + ": the znode already exists");
         }
         boolean owned = txn.ephemeralOwner() != 0;
         if (name.isEmpty() || !ZPath.isStorable(path) || owned != (txn.kind() == NodeKind.EPHEMERAL)) {
-            throw new Inconsistency("cannot create " + path + " as " + txn.kind());
+            throw new InconsistentStateException("cannot create " + path + " as " + txn.kind());
         }
         if (!parent.kind().bearsChildren()) {
-            throw new Inconsistency("the parent cannot have children: " + path);
+            throw new InconsistentStateException("the parent cannot have children: " + path);
         }
         ZNode node = ZNode.created(txn, shared(txn.acl(), parent), zxid, timeMs);
         ZNode grown = parent.withCreated(name, node, zxid);
@@ -217,7 +217,7 @@ final class TreeEdit {
 
     private void delete(String path) {
         if (path.length() <= 1) {
-            throw new Inconsistency("the root cannot be deleted");
+            throw new InconsistentStateException("the root cannot be deleted");
         }
         String parentPath = ZPath.parent(path);
         Way way = Way.to(parentPath, root);
@@ -225,7 +225,7 @@ final class TreeEdit {
         String name = ZPath.name(path);
         ZNode node = parent.child(name);
         if (node == null || node.childCount() > 0) {
-            throw new Inconsistency("cannot delete " + path + ": it is missing or has children");
+            throw new InconsistentStateException("cannot delete " + path + ": it is missing or has children");
         }
         ZNode shrunk = parent.withDeleted(name, zxid);
         replace(parentPath, way, shrunk);
@@ -257,7 +257,7 @@ final class TreeEdit {
         quotas = quotas.changed(txn.path(), 0, more);
         charge(txn.path(), node, next);
         changes.add(new Change.DataChanged(txn.path(), next));
-        return new Result.Updated(UnusedNodes.stat(txn.path(), next));
+        return new Result.Updated(HiddenDefaultNodes.stat(txn.path(), next));
     }
 
     private Result setAcl(Txn.SetAcl txn) {
@@ -270,12 +270,12 @@ final class TreeEdit {
                 : timeToLivePaths.removing(txn.path());
         charge(txn.path(), node, next);
         changes.add(new Change.AclChanged(txn.path(), next));
-        return new Result.Updated(UnusedNodes.stat(txn.path(), next));
+        return new Result.Updated(HiddenDefaultNodes.stat(txn.path(), next));
     }
 
     private Result openSession(Txn.OpenSession txn) {
         if (sessions.containsKey(txn.id())) {
-            throw new Inconsistency("session " + Long.toHexString(txn.id()) + " is already open");
+            throw new InconsistentStateException("session " + Long.toHexString(txn.id()) + " is already open");
         }
         Session session = new Session(txn.id(), txn.password(), txn.timeoutMs(), zxid);
         sessions = sessions.putting(session.id(), session);
@@ -305,7 +305,8 @@ final class TreeEdit {
             }
         }
         if (ephemerals.has(txn.id())) {
-            throw new Inconsistency("closed session " + Long.toHexString(txn.id()) + " still has ephemerals");
+            throw new InconsistentStateException(
+                    "closed session " + Long.toHexString(txn.id()) + " still has ephemerals");
         }
         sessions = sessions.removing(txn.id());
         digest -= TreeDigest.session(session);
@@ -321,7 +322,7 @@ final class TreeEdit {
     private Session existingSession(long id) {
         Session session = sessions.get(id);
         if (session == null) {
-            throw new Inconsistency("session " + Long.toHexString(id) + " not found");
+            throw new InconsistentStateException("session " + Long.toHexString(id) + " not found");
         }
         return session;
     }
@@ -355,7 +356,7 @@ final class TreeEdit {
             this.node = node;
         }
 
-        /** @throws Inconsistency if there is no such node */
+        /** @throws InconsistentStateException if there is no such node */
         static Way to(String path, ZNode root) {
             if (!path.isEmpty() && path.charAt(0) != '/') {
                 throw missing(path);
@@ -378,8 +379,8 @@ final class TreeEdit {
             return new Way(path, part, above, at);
         }
 
-        private static Inconsistency missing(String path) {
-            return new Inconsistency("znode " + path + " not found");
+        private static InconsistentStateException missing(String path) {
+            return new InconsistentStateException("znode " + path + " not found");
         }
 
         /** The root of a tree that has {@code next} in the node's place. */

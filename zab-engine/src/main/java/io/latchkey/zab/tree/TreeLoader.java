@@ -244,7 +244,7 @@ public final class TreeLoader {
     }
 
     /**
-     * Makes {@link Block}s of the children of one node, which come by rising names. Leaves stay as they are stored,
+     * Makes {@link PackedChildren}s of the children of one node, which come by rising names. Leaves stay as they are stored,
      * unless there are few between others.
      */
     private static final class BlockBuilder {
@@ -255,7 +255,7 @@ public final class TreeLoader {
         private static final int FEW = 32;
 
         private final StoredNodes source;
-        private final List<Block> blocks = new ArrayList<>(1);
+        private final List<PackedChildren> blocks = new ArrayList<>(1);
 
         private final List<byte[]> chunks = new ArrayList<>(2);
         private int offset;
@@ -292,7 +292,7 @@ public final class TreeLoader {
             }
             stored++;
             dataBytes += node.dataLength();
-            if (stored == Block.SIZE_MAX || dataBytes >= DATA_BYTES_MAX) {
+            if (stored == PackedChildren.SIZE_MAX || dataBytes >= DATA_BYTES_MAX) {
                 endStored();
             }
         }
@@ -306,7 +306,7 @@ public final class TreeLoader {
             }
             add(name, node);
             last = name;
-            if (made == Block.SIZE_MAX) {
+            if (made == PackedChildren.SIZE_MAX) {
                 endMade();
             }
         }
@@ -331,12 +331,12 @@ public final class TreeLoader {
         }
 
         private void endMade() {
-            blocks.add(Block.of(Arrays.copyOf(names, made), Arrays.copyOf(nodes, made)));
+            blocks.add(PackedChildren.of(Arrays.copyOf(names, made), Arrays.copyOf(nodes, made)));
             made = 0;
         }
 
         private void endStored() {
-            blocks.add(Block.stored(first, last, stored, source, chunks, offset));
+            blocks.add(PackedChildren.stored(first, last, stored, source, chunks, offset));
             forgetStored();
         }
 

@@ -116,7 +116,7 @@ class SubmissionFormatTest {
     @ParameterizedTest
     @MethodSource("requests")
     void damage_is_refused_or_read_as_something_else_but_never_worse(Request request) {
-        Damage.each(SubmissionFormat.encode(submission(request)), 2_000, SubmissionFormat::decode);
+        ByteCorrupter.each(SubmissionFormat.encode(submission(request)), 2_000, SubmissionFormat::decode);
     }
 
     @Test

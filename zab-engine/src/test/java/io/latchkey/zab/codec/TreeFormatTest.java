@@ -8,7 +8,6 @@ import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.Caller;
 import io.latchkey.zab.tree.CreateMode;
 import io.latchkey.zab.tree.DataTree;
-import io.latchkey.zab.tree.GivenNode;
 import io.latchkey.zab.tree.Id;
 import io.latchkey.zab.tree.Leader;
 import io.latchkey.zab.tree.NamespaceUse;
@@ -17,6 +16,7 @@ import io.latchkey.zab.tree.Request;
 import io.latchkey.zab.tree.Result;
 import io.latchkey.zab.tree.Session;
 import io.latchkey.zab.tree.Stat;
+import io.latchkey.zab.tree.TestNodeSpec;
 import io.latchkey.zab.tree.TimeToLive;
 import io.latchkey.zab.tree.TreeLoader;
 import java.io.ByteArrayInputStream;
@@ -191,7 +191,7 @@ class TreeFormatTest {
     @Test
     void damage_with_a_right_checksum_is_refused_and_nothing_worse() throws IOException {
         byte[] body = body(sample().tree());
-        Damage.each(body, 20_000, damaged -> read(wrapped(damaged, damaged.length)));
+        ByteCorrupter.each(body, 20_000, damaged -> read(wrapped(damaged, damaged.length)));
     }
 
     @Test
@@ -202,7 +202,7 @@ class TreeFormatTest {
         int plain = ByteBuffer.wrap(bytes).getInt(11);
         byte[] stored = Arrays.copyOfRange(bytes, FIRST_CHUNK, bytes.length - ChunkWriter.HEAD_BYTES);
         assertThat(stored.length).isLessThan(plain);
-        Damage.each(stored, 20_000, damaged -> read(wrapped(damaged, plain)));
+        ByteCorrupter.each(stored, 20_000, damaged -> read(wrapped(damaged, plain)));
     }
 
     /** What the one chunk of a small tree holds. */
@@ -280,7 +280,7 @@ class TreeFormatTest {
     void a_length_that_is_not_there_allocates_nothing_of_that_size() throws IOException {
         byte[] bytes = write(DataTree.empty());
         bytes[7] = 0x7f;
-        Damage.each(bytes, 1, damaged -> read(bytes));
+        ByteCorrupter.each(bytes, 1, damaged -> read(bytes));
         assertThatThrownBy(() -> read(bytes)).isInstanceOf(EOFException.class);
     }
 
@@ -295,15 +295,15 @@ class TreeFormatTest {
         assertThatThrownBy(() -> TreeFormat.write(DataTree.empty(), full)).isInstanceOf(IOException.class);
     }
 
-    private record Named(String name, GivenNode node) {}
+    private record Named(String name, TestNodeSpec node) {}
 
     private static Named node(String name, NodeKind kind, long owner, int children) {
         Stat stat = new Stat(1, 1, 1, 1, 0, 0, 0, owner, 0, children, 1);
-        return new Named(name, new GivenNode(null, Acl.OPEN, kind, children, stat));
+        return new Named(name, new TestNodeSpec(null, Acl.OPEN, kind, children, stat));
     }
 
     private static void load(Named... nodes) {
-        TreeLoader loader = GivenNode.loader(1);
+        TreeLoader loader = TestNodeSpec.loader(1);
         for (Named named : nodes) {
             loader.node(named.name(), named.node());
         }
@@ -337,7 +337,7 @@ class TreeFormatTest {
 
     @Test
     void a_session_that_comes_twice_is_refused() {
-        TreeLoader loader = GivenNode.loader(1);
+        TreeLoader loader = TestNodeSpec.loader(1);
         loader.session(new Session(5, new byte[16], 1_000, 1));
         assertThatThrownBy(() -> loader.session(new Session(5, new byte[16], 1_000, 1)))
                 .isInstanceOf(IllegalArgumentException.class);

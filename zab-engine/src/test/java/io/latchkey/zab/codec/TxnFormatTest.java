@@ -127,7 +127,7 @@ class TxnFormatTest {
     @ParameterizedTest
     @MethodSource("txns")
     void damage_is_refused_or_read_as_something_else_but_never_worse(Txn txn) {
-        Damage.each(TxnFormat.encode(record(txn)), 2_000, TxnFormat::decode);
+        ByteCorrupter.each(TxnFormat.encode(record(txn)), 2_000, TxnFormat::decode);
     }
 
     @Test

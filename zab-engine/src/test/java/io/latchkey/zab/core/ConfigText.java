@@ -30,7 +30,7 @@ final class ConfigText {
     }
 
     /** The configuration that comes next, if one does. */
-    static @Nullable QuorumConfig optional(Words w) {
+    static @Nullable QuorumConfig optional(TranscriptTokens w) {
         return w.nextIs("config") ? parse(w.after("config")) : null;
     }
 

@@ -27,7 +27,7 @@ final class EffectsText implements Effects {
     }
 
     private void write(long ticket, String what) {
-        Check.that(ticket == lastTicket + 1, "tickets rise by one");
+        Invariants.that(ticket == lastTicket + 1, "tickets rise by one");
         lastTicket = ticket;
         lines.add("write " + ticket + ": " + what);
     }
@@ -48,7 +48,7 @@ final class EffectsText implements Effects {
     }
 
     @Override
-    public void install(long ticket, long zxid, Image image) {
+    public void install(long ticket, long zxid, SnapshotHandle image) {
         write(ticket, "install snapshot " + Zxid.toString(zxid));
     }
 
@@ -65,7 +65,7 @@ final class EffectsText implements Effects {
     }
 
     @Override
-    public void restore(long zxid, Image image) {
+    public void restore(long zxid, SnapshotHandle image) {
         lines.add("restore " + Zxid.toString(zxid));
     }
 

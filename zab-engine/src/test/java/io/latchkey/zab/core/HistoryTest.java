@@ -137,7 +137,7 @@ class HistoryTest {
     }
 
     private static void stops(String invariant, ThrowingCallable step) {
-        assertThatThrownBy(step).isInstanceOf(InvariantViolation.class).hasMessage(invariant);
+        assertThatThrownBy(step).isInstanceOf(InvariantViolationError.class).hasMessage(invariant);
     }
 
     private static long zxid(long epoch, long counter) {

@@ -30,7 +30,7 @@ final class MessageText implements Message.Receiver {
         return writer.text;
     }
 
-    static Message parse(Words w) {
+    static Message parse(TranscriptTokens w) {
         String name = w.next();
         return switch (name) {
             case "NOTIFICATION" -> notification(w);
@@ -39,7 +39,7 @@ final class MessageText implements Message.Receiver {
             case "LEADERINFO" -> new LeaderInfo(w.number("bond"), w.number("epoch"));
             case "ACKEPOCH" -> ackEpoch(w);
             case "TRUNC" -> new Trunc(w.number("bond"), w.zxid("to"));
-            case "SNAP" -> new Snap(w.number("bond"), w.zxid("at"), new Image() {}, ConfigText.optional(w));
+            case "SNAP" -> new Snap(w.number("bond"), w.zxid("at"), new SnapshotHandle() {}, ConfigText.optional(w));
             case "NEWLEADER" -> new NewLeader(w.number("bond"), w.number("epoch"));
             case "UPTODATE" -> new UpToDate(w.number("bond"), w.zxid("committed"));
             case "PROPOSE" ->
@@ -54,7 +54,7 @@ final class MessageText implements Message.Receiver {
     }
 
     /** An acceptedEpoch that is not given is that of the vote. */
-    private static Notification notification(Words w) {
+    private static Notification notification(TranscriptTokens w) {
         long round = w.number("round");
         long epoch = w.number("epoch");
         Vote vote = new Vote(epoch, w.zxid("last"), (int) w.number("for"));
@@ -63,7 +63,7 @@ final class MessageText implements Message.Receiver {
         return new Notification(round, vote, role, disk, w.optionalNumber("accepted", epoch));
     }
 
-    private static AckEpoch ackEpoch(Words w) {
+    private static AckEpoch ackEpoch(TranscriptTokens w) {
         long bond = w.number("bond");
         long current = w.number("current");
         long committed = w.zxid("committed");

@@ -110,7 +110,7 @@ class OutboxTest {
     @Test
     void tickets_that_cannot_be_stop_the_server() {
         assertThatThrownBy(() -> out.sendAfter(1, 2, new Ping(1, 0)))
-                .isInstanceOf(InvariantViolation.class)
+                .isInstanceOf(InvariantViolationError.class)
                 .hasMessage("a deferred message waits for a requested write");
         append(1);
         append(2);

@@ -66,7 +66,7 @@ class QuorumTest {
         assertThat(joint.settled().isJoint()).isFalse();
         assertThat(joint.settled().ids()).containsExactly(1, 2, 3);
         assertThatThrownBy(() -> joint.towards(three.members()))
-                .isInstanceOf(InvariantViolation.class)
+                .isInstanceOf(InvariantViolationError.class)
                 .hasMessage("only one membership change is in progress");
     }
 

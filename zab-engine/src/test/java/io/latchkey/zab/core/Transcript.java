@@ -23,7 +23,7 @@ final class Transcript {
     private final EffectsText effects = new EffectsText();
     private final Zab zab;
 
-    private Transcript(Words server) {
+    private Transcript(TranscriptTokens server) {
         zab = server(server);
     }
 
@@ -37,9 +37,9 @@ final class Transcript {
             } else if (line.startsWith("server ")) {
                 replayed.add(line);
                 try {
-                    transcript = new Transcript(new Words(line));
+                    transcript = new Transcript(new TranscriptTokens(line));
                     transcript.drain(replayed);
-                } catch (InvariantViolation e) {
+                } catch (InvariantViolationError e) {
                     replayed.add("! " + e.getMessage());
                 }
             } else if (line.startsWith(">")) {
@@ -47,13 +47,13 @@ final class Transcript {
                 if (transcript == null) {
                     throw new IllegalArgumentException("a scenario begins with a server: " + line);
                 }
-                transcript.step(new Words(line.substring(1)), replayed);
+                transcript.step(new TranscriptTokens(line.substring(1)), replayed);
             }
         }
         return replayed;
     }
 
-    private static Zab server(Words w) {
+    private static Zab server(TranscriptTokens w) {
         int self = (int) w.number("server");
         QuorumConfig quorum = ConfigText.parse(w.after("of"));
         long disk = w.optionalNumber("disk", 0);
@@ -71,7 +71,7 @@ final class Transcript {
         if (w.nextIs("log")) {
             w.next();
             while (!w.isEmpty() && !w.nextIs("keep") && !w.nextIs("epochTxnsMax")) {
-                log.add(new Proposal(Words.zxidOf(w.next()), new byte[0], ConfigText.optional(w)));
+                log.add(new Proposal(TranscriptTokens.zxidOf(w.next()), new byte[0], ConfigText.optional(w)));
             }
         }
         int keep = w.nextIs("keep") ? (int) w.number("keep") : 0;
@@ -81,11 +81,11 @@ final class Transcript {
         return new Zab(config, new DurableState(accepted, current, disk, snapshot, snapshotConfig, floor, log));
     }
 
-    private void step(Words w, List<String> to) {
+    private void step(TranscriptTokens w, List<String> to) {
         try {
             perform(w);
             drain(to);
-        } catch (InvariantViolation e) {
+        } catch (InvariantViolationError e) {
             to.add("! " + e.getMessage());
         }
     }
@@ -95,7 +95,7 @@ final class Transcript {
         effects.take().forEach(line -> to.add("  " + line));
     }
 
-    private void perform(Words w) {
+    private void perform(TranscriptTokens w) {
         String what = w.next();
         switch (what) {
             case "link" -> {
@@ -115,7 +115,7 @@ final class Transcript {
             case "propose" -> {
                 long zxid = zab.nextZxid();
                 boolean proposed = zab.onPropose(new byte[0]);
-                Check.that(proposed == (zxid != Zxid.NONE), "nextZxid tells whether a proposal will be taken");
+                Invariants.that(proposed == (zxid != Zxid.NONE), "nextZxid tells whether a proposal will be taken");
                 if (!proposed) {
                     effects.note("refused");
                 }
@@ -128,7 +128,7 @@ final class Transcript {
             }
             case "confirm" -> effects.note("asks round " + zab.confirm());
             case "status" -> effects.note(statusText(zab.status()));
-            case "snapshot" -> zab.onSnapshotTaken(Words.zxidOf(w.next()));
+            case "snapshot" -> zab.onSnapshotTaken(TranscriptTokens.zxidOf(w.next()));
             case "from" -> {
                 String from = w.next();
                 zab.onMessage(Integer.parseInt(from.substring(0, from.length() - 1)), MessageText.parse(w));
@@ -138,7 +138,7 @@ final class Transcript {
     }
 
     /** To the members given, or whatever is due. */
-    private void reconfigure(Words w) {
+    private void reconfigure(TranscriptTokens w) {
         QuorumConfig next = w.isEmpty() ? zab.nextConfig() : zab.towards(ConfigText.parseMembers(w.after("to")));
         if (next == null || !zab.onPropose(new byte[0], 0, next)) {
             effects.note("refused");

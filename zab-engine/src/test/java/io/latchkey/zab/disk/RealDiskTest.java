@@ -45,7 +45,7 @@ public class RealDiskTest {
 
     @Test
     void no_cut_of_power_loses_what_was_acknowledged() throws Exception {
-        Tally tally = new Tally("cut", CUTS);
+        CrashStatistics tally = new CrashStatistics("cut", CUTS);
         try (LoopDisk disk = makeDisk()) {
             for (int cut = 1; cut <= CUTS; cut++) {
                 try (ServerRun life = new ServerRun(server(), data(disk))) {
@@ -97,7 +97,7 @@ public class RealDiskTest {
     /** Otherwise the cuts would prove nothing. */
     @Test
     void without_syncs_the_same_cuts_lose_it() throws Exception {
-        Tally tally = new Tally("cut without syncs", CUTS_WITHOUT_SYNC_MAX);
+        CrashStatistics tally = new CrashStatistics("cut without syncs", CUTS_WITHOUT_SYNC_MAX);
         boolean lost = false;
         try (LoopDisk disk = makeDisk()) {
             for (int cut = 1; cut <= CUTS_WITHOUT_SYNC_MAX && !lost; cut++) {
@@ -125,7 +125,7 @@ public class RealDiskTest {
 
     @Test
     void no_kill_loses_what_was_acknowledged() throws Exception {
-        Tally tally = new Tally("kill", KILLS);
+        CrashStatistics tally = new CrashStatistics("kill", KILLS);
         for (int kill = 1; kill <= KILLS; kill++) {
             try (ServerRun life = new ServerRun(server(), dir)) {
                 awaitItsTime(life, kill);
@@ -151,7 +151,7 @@ public class RealDiskTest {
                 .isNull();
     }
 
-    private void checkLast(Tally tally, Path data) throws Exception {
+    private void checkLast(CrashStatistics tally, Path data) throws Exception {
         try (ServerRun last = new ServerRun(server(), data)) {
             last.recovered();
             last.kill();

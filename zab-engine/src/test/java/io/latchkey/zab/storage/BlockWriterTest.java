@@ -109,7 +109,7 @@ class BlockWriterTest {
     void a_file_that_the_loop_cannot_open_is_written_as_before() throws IOException {
         Path path = Files.write(dir.resolve("file"), new byte[FILE_BYTES]);
         try (BlockWriter writer = BlockWriter.open(path, 0, ExtendedOpenOption.DIRECT)) {
-            writer.lendTo(DiskLoop.NONE);
+            writer.lendTo(AsyncDiskIo.NONE);
             assertThat(writer.takesAtOnce(1)).isFalse();
             writer.lendTo(new StepwiseLoop());
             assertThat(writer.takesAtOnce(1)).as("it is not tried again").isFalse();

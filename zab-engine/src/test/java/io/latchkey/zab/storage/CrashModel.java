@@ -33,7 +33,7 @@ final class CrashModel {
     private Path dir;
     private DiskStorage disk;
     private PowerCut power;
-    private HistoryFold history = new HistoryFold(Zxid.NONE, JournalRecord.Epochs.NONE);
+    private JournalReplayer history = new JournalReplayer(Zxid.NONE, JournalRecord.Epochs.NONE);
     private long committed;
 
     CrashModel(Path root, long seed) throws IOException {
@@ -236,8 +236,8 @@ final class CrashModel {
         return proposal + " " + Arrays.hashCode(proposal.txn());
     }
 
-    private static HistoryFold fold(List<JournalRecord> records) {
-        HistoryFold fold = new HistoryFold(Zxid.NONE, JournalRecord.Epochs.NONE);
+    private static JournalReplayer fold(List<JournalRecord> records) {
+        JournalReplayer fold = new JournalReplayer(Zxid.NONE, JournalRecord.Epochs.NONE);
         records.forEach(fold::apply);
         return fold;
     }

@@ -93,7 +93,7 @@ class DiskFullTest {
 
     private static void fill(Path ballast) throws IOException {
         try (FileChannel file = FileChannel.open(ballast, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
-            new Zeros().fill(file, 0, 1 << 30);
+            new ZeroFiller().fill(file, 0, 1 << 30);
         } catch (IOException e) {
             assertThat(e).hasMessageContaining("No space left");
         }

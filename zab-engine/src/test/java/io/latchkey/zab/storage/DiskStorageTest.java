@@ -79,7 +79,7 @@ class DiskStorageTest {
         Files.delete(snapshot(600));
         Disk.flipBit(snapshot(900), 16);
         for (int i = 0; i < 2; i++) {
-            assertThatExceptionOfType(Corruption.class)
+            assertThatExceptionOfType(CorruptDataException.class)
                     .isThrownBy(() -> Disk.stateOf(dir))
                     .withMessageContaining("no snapshot matches the journal")
                     .withMessageContaining("ends at 1:1000")
@@ -100,7 +100,7 @@ class DiskStorageTest {
             storage.journal().append(new JournalRecord.Install(z(5000)));
         }
         Files.delete(snapshot(5000));
-        assertThatExceptionOfType(Corruption.class)
+        assertThatExceptionOfType(CorruptDataException.class)
                 .isThrownBy(() -> Disk.stateOf(dir))
                 .withMessageContaining("starts after 1:5000");
     }

@@ -73,7 +73,7 @@ public final class JournalBytes {
      * Reads; changes nothing.
      *
      * @param newest the last format that the program reads
-     * @throws Corruption if something is missing that was durable
+     * @throws CorruptDataException if something is missing that was durable
      * @throws IOException {@link #isOfLaterVersion} if the program is too old
      */
     public DurableState read(int newest) throws IOException {
@@ -82,7 +82,7 @@ public final class JournalBytes {
     }
 
     public static boolean isOfLaterVersion(IOException e) {
-        return e instanceof LaterFormat;
+        return e instanceof UnsupportedFormatException;
     }
 
     /**
@@ -118,7 +118,7 @@ public final class JournalBytes {
         byte[] remains = spare == null ? new byte[0] : spare.remainsFor(number);
         spare = null;
         SegmentBytes segment = new SegmentBytes(number, last, segmentBytes, ++marked, sectorBytes, remains);
-        SegmentHead head = new SegmentHead(previousRecords, last, epochs);
+        SegmentHeader head = new SegmentHeader(previousRecords, last, epochs);
         segment.add(JournalFormats.encode(new JournalCodec.Position(number, 0, 0), head, format));
         segment.force();
         segments.add(segment);
@@ -281,22 +281,22 @@ public final class JournalBytes {
 
     /** What {@link JournalRecovery} knows when it has read everything. */
     private static final class Recovered {
-        HistoryFold fold = new HistoryFold(Zxid.NONE, JournalRecord.Epochs.NONE);
+        JournalReplayer fold = new JournalReplayer(Zxid.NONE, JournalRecord.Epochs.NONE);
         int lastNumber;
         int lastRecords;
         int lastPosition;
     }
 
     private Recovered recover(int program) throws IOException {
-        List<SegmentHead> heads = heads(program);
+        List<SegmentHeader> heads = heads(program);
         Recovered recovered = new Recovered();
         for (int i = 0; i < heads.size(); i++) {
             SegmentBytes segment = segments.get(i);
-            SegmentHead head = heads.get(i);
+            SegmentHeader head = heads.get(i);
             if (i == 0) {
-                recovered.fold = new HistoryFold(head.base(), head.epochs());
+                recovered.fold = new JournalReplayer(head.base(), head.epochs());
             }
-            SegmentHead next = i + 1 < heads.size() ? heads.get(i + 1) : null;
+            SegmentHeader next = i + 1 < heads.size() ? heads.get(i + 1) : null;
             SegmentBytes.Scan scan = segment.scan(program, mistake);
             int count = next == null ? Integer.MAX_VALUE : next.previousRecords();
             while (scan.records() < count) {
@@ -322,8 +322,8 @@ public final class JournalBytes {
     }
 
     /** Of all segments but one that had just begun. */
-    private List<SegmentHead> heads(int program) throws IOException {
-        List<SegmentHead> heads = new ArrayList<>();
+    private List<SegmentHeader> heads(int program) throws IOException {
+        List<SegmentHeader> heads = new ArrayList<>();
         for (SegmentBytes segment : segments) {
             SegmentBytes.Scan scan = segment.scan(program, Mistake.NONE);
             ByteBuffer record = scan.next();
@@ -339,7 +339,7 @@ public final class JournalBytes {
         return heads;
     }
 
-    private static void take(HistoryFold fold, SegmentBytes.Scan scan, ByteBuffer record) throws IOException {
+    private static void take(JournalReplayer fold, SegmentBytes.Scan scan, ByteBuffer record) throws IOException {
         if (scan.records() == 1) {
             return;
         }

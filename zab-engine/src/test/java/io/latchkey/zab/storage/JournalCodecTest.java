@@ -69,7 +69,7 @@ class JournalCodecTest {
                 versionOne(1, 20, Zxid.of(8, 9)).putInt(32, 12).putLong(36, 8).putLong(44, 7);
         assertThat(JournalCodec.isHead(sealed(head))).isTrue();
         assertThat(JournalCodec.head(head))
-                .isEqualTo(new SegmentHead(12, Zxid.of(8, 9), new JournalRecord.Epochs(8, 7, 0)));
+                .isEqualTo(new SegmentHeader(12, Zxid.of(8, 9), new JournalRecord.Epochs(8, 7, 0)));
         ByteBuffer append = versionOne(2, 3, Zxid.of(8, 10)).put(33, (byte) 5);
         assertThat(JournalCodec.decode(sealed(append))).isInstanceOfSatisfying(JournalRecord.Append.class, decoded -> {
             assertThat(decoded.proposal().txn()).containsExactly(0, 5, 0);
@@ -112,7 +112,7 @@ class JournalCodecTest {
 
     @Test
     void heads_come_back() {
-        SegmentHead head = new SegmentHead(12, Zxid.of(4, 5), new JournalRecord.Epochs(6, 5, 77));
+        SegmentHeader head = new SegmentHeader(12, Zxid.of(4, 5), new JournalRecord.Epochs(6, 5, 77));
         ByteBuffer bytes = ByteBuffer.wrap(JournalCodec.encode(PLACE, head));
         assertThat(JournalCodec.isHead(bytes)).isTrue();
         assertThat(JournalCodec.head(bytes)).isEqualTo(head);

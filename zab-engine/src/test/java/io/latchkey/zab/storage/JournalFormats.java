@@ -19,7 +19,7 @@ final class JournalFormats {
 
     private JournalFormats() {}
 
-    static byte[] encode(JournalCodec.Position position, SegmentHead head, int version) {
+    static byte[] encode(JournalCodec.Position position, SegmentHeader head, int version) {
         return of(JournalCodec.encode(position, head), version, head.epochs());
     }
 

@@ -168,9 +168,9 @@ class JournalRecoveryTest {
         assertThat(Disk.stateOf(dir).log()).hasSize(11);
     }
 
-    private static SegmentPreparer preparer(SegmentFiles files, SegmentGeometry geometry) {
+    private static SegmentPreallocator preparer(SegmentFiles files, SegmentGeometry geometry) {
         long bytes = geometry.fileBytes();
-        return new SegmentPreparer(files, new SpareSegments(files, bytes, 0), 100_002, bytes);
+        return new SegmentPreallocator(files, new SegmentPool(files, bytes, 0), 100_002, bytes);
     }
 
     /** A cut of power took back the new name of a segment, but not what had been written to it. */
@@ -181,7 +181,7 @@ class JournalRecoveryTest {
         JournalRecovery recovery = JournalRecovery.of(files);
         recovery.cleanUp();
         SegmentGeometry geometry = SegmentGeometry.of(Disk.small(dir));
-        try (SegmentPreparer preparer = preparer(files, geometry)) {
+        try (SegmentPreallocator preparer = preparer(files, geometry)) {
             preparer.finish();
         }
         byte[] head = JournalCodec.encode(new JournalCodec.Position(100_002, 0, 0), recovery.nextHead());
@@ -200,7 +200,7 @@ class JournalRecoveryTest {
         Disk.copy(dir, tidied);
         assertThat(Disk.stateOf(tidied).log()).hasSize(10);
         SegmentGeometry geometry = SegmentGeometry.of(Disk.small(dir));
-        try (SegmentPreparer preparer = preparer(files, geometry)) {
+        try (SegmentPreallocator preparer = preparer(files, geometry)) {
             preparer.finish();
         }
         Path prepared = root.resolve("prepared");
@@ -232,7 +232,7 @@ class JournalRecoveryTest {
             }
             try {
                 assertThat(recovered(copy).last()).as("round %d", i).isEqualTo(z(400));
-            } catch (Corruption e) {
+            } catch (CorruptDataException e) {
                 assertThat(e).hasMessageContaining(victim.getKey().getFileName().toString());
                 refused++;
             }

@@ -48,7 +48,7 @@ class JournalRepairTest {
     @Test
     void a_damaged_proposal_is_named_and_the_others_are_there() throws IOException {
         damage(590);
-        MissingProposals missing = missing(dir);
+        MissingProposalsException missing = missing(dir);
         assertThat(missing.zxids()).containsExactly(z(590));
         assertThat(missing.what()).contains("the journal is corrupt: in ").contains("wrong checksum");
         assertThat(missing.left().stream().map(Proposal::zxid))
@@ -65,7 +65,7 @@ class JournalRepairTest {
         Path last = segmentOf(590);
         long page = Disk.offsetOf(last, z(590)) & -4096L;
         Disk.overwrite(last, page, new byte[4096]);
-        MissingProposals missing = missing(dir);
+        MissingProposalsException missing = missing(dir);
         assertThat(missing.zxids()).contains(z(3), z(4), z(590)).hasSizeBetween(5, 8);
         repair(dir, missing);
         assertWhole(dir);
@@ -80,7 +80,7 @@ class JournalRepairTest {
             last = i;
         }
         damage(last);
-        MissingProposals missing = missing(dir);
+        MissingProposalsException missing = missing(dir);
         assertThat(missing.zxids()).containsExactly(z(last));
         repair(dir, missing);
         assertWhole(dir);
@@ -135,7 +135,7 @@ class JournalRepairTest {
             append(storage.journal(), LAST + 1, LAST + 9, BYTES);
         }
         Path file = segmentOf(LAST + 1);
-        long epochs = Disk.offsetOf(file, z(LAST + 1)) - JournalCodec.HEAD_BYTES - 2 * SegmentMark.ALIGNMENT;
+        long epochs = Disk.offsetOf(file, z(LAST + 1)) - JournalCodec.HEAD_BYTES - 2 * SegmentSalt.ALIGNMENT;
         Disk.flipBit(file, epochs + JournalCodec.HEAD_BYTES);
         assertStartsEmpty();
     }
@@ -154,7 +154,7 @@ class JournalRepairTest {
         killAfterSnapshot(true);
         Files.delete(dir.resolve("snapshots").resolve(String.format("snapshot-%016x", z(LAST + 2))));
         wipeBefore(LAST + 3);
-        MissingProposals missing = missing(dir);
+        MissingProposalsException missing = missing(dir);
         assertThat(missing.zxids()).containsExactly(z(LAST + 1), z(LAST + 2));
         repair(dir, missing);
         DurableState state = Disk.stateOf(dir);
@@ -188,13 +188,13 @@ class JournalRepairTest {
     private void wipeBefore(long counter) throws IOException {
         Path file = segmentOf(counter);
         long next = Disk.offsetOf(file, z(counter)) - JournalCodec.HEAD_BYTES;
-        int records = 3 * SegmentMark.ALIGNMENT;
-        Disk.overwrite(file, next - records, new byte[records - SegmentMark.TO_RECORD_BYTES]);
+        int records = 3 * SegmentSalt.ALIGNMENT;
+        Disk.overwrite(file, next - records, new byte[records - SegmentSalt.TO_RECORD_BYTES]);
     }
 
     @Test
     void more_gaps_than_a_good_disk_has_are_too_many() throws IOException {
-        for (int i = 0; i <= LostRecords.GAPS_MAX; i++) {
+        for (int i = 0; i <= JournalLossAnalyzer.GAPS_MAX; i++) {
             damage(10 + 2 * i);
         }
         assertStartsEmpty();
@@ -203,7 +203,7 @@ class JournalRepairTest {
     @Test
     void a_server_without_others_refuses() throws IOException {
         damage(590);
-        assertThatExceptionOfType(Corruption.class)
+        assertThatExceptionOfType(CorruptDataException.class)
                 .isThrownBy(() -> Disk.stateOf(dir))
                 .withMessageContaining("Nothing was changed");
     }
@@ -300,15 +300,15 @@ class JournalRepairTest {
         Disk.flipBit(file, Disk.offsetOf(file, z(counter)) + 50);
     }
 
-    private static MissingProposals missing(Path dir) throws IOException {
+    private static MissingProposalsException missing(Path dir) throws IOException {
         try (DiskStorage storage = Disk.openOneOfMany(dir)) {
-            return catchThrowableOfType(MissingProposals.class, storage::recover);
+            return catchThrowableOfType(MissingProposalsException.class, storage::recover);
         }
     }
 
-    private static void repair(Path dir, MissingProposals missing) throws IOException {
+    private static void repair(Path dir, MissingProposalsException missing) throws IOException {
         try (DiskStorage storage = Disk.openOneOfMany(dir)) {
-            catchThrowableOfType(MissingProposals.class, storage::recover);
+            catchThrowableOfType(MissingProposalsException.class, storage::recover);
             storage.repair(proposals(missing.zxids()));
             storage.recover();
         }

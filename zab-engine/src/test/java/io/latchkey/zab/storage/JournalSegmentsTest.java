@@ -43,7 +43,7 @@ class JournalSegmentsTest {
             storage.journal().purge(z(600), z(600));
             Disk.copy(root.resolve("live"), dir);
         }
-        HistoryFold fold = recovered(dir);
+        JournalReplayer fold = recovered(dir);
         assertThat(fold.epochs()).isEqualTo(new JournalRecord.Epochs(3, 1, 0));
         assertThat(fold.floor()).isBetween(z(1), z(599));
         assertThat(fold.last()).isEqualTo(z(600));
@@ -61,7 +61,7 @@ class JournalSegmentsTest {
     void the_first_segment_may_be_missing_only_if_a_snapshot_covers_it() throws IOException {
         server.stopAfter(1, 900, 1000);
         Files.delete(Disk.files(dir, ".sealed").get(0));
-        assertThatExceptionOfType(Corruption.class)
+        assertThatExceptionOfType(CorruptDataException.class)
                 .isThrownBy(() -> Disk.stateOf(dir))
                 .withMessageContaining("no snapshot matches the journal");
     }

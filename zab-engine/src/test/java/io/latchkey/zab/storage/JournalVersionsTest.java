@@ -83,9 +83,11 @@ class JournalVersionsTest {
         Files.write(file, bytes);
     }
 
-    private static ThrowableAssertAlternative<LaterFormat> assertLaterFormat(Path dir) throws IOException {
+    private static ThrowableAssertAlternative<UnsupportedFormatException> assertLaterFormat(Path dir)
+            throws IOException {
         Map<Path, byte[]> before = contents(dir);
-        ThrowableAssertAlternative<LaterFormat> refusal = assertThatExceptionOfType(LaterFormat.class)
+        ThrowableAssertAlternative<UnsupportedFormatException> refusal = assertThatExceptionOfType(
+                        UnsupportedFormatException.class)
                 .isThrownBy(() -> {
                     try (DiskStorage storage = Disk.openOneOfMany(dir)) {
                         storage.recover();
@@ -123,7 +125,7 @@ class JournalVersionsTest {
         byte[] bytes = Files.readAllBytes(segment);
         Disk.flipBit(segment, recordOf(bytes, 5) + 40);
         try (DiskStorage storage = Disk.openOneOfMany(dir)) {
-            MissingProposals missing = catchThrowableOfType(MissingProposals.class, storage::recover);
+            MissingProposalsException missing = catchThrowableOfType(MissingProposalsException.class, storage::recover);
             assertThat(missing.zxids()).containsExactly(z(5));
             storage.repair(List.of(Disk.proposal(z(5), BYTES)));
             assertThat(storage.recover().log()).hasSize(10);

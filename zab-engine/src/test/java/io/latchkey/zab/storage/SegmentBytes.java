@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A segment with its documents: each a mark, a length, little-endian, and a record. */
 final class SegmentBytes {
-    private static final int PREFIX_BYTES = SegmentMark.TO_RECORD_BYTES;
+    private static final int PREFIX_BYTES = SegmentSalt.TO_RECORD_BYTES;
     private static final int[] LOST_OF_TEN = {0, 2, 3, 5, 8};
 
     private final int number;
@@ -239,7 +239,7 @@ final class SegmentBytes {
     }
 
     private static int aligned(int position) {
-        return (position + SegmentMark.ALIGNMENT - 1) & -SegmentMark.ALIGNMENT;
+        return (position + SegmentSalt.ALIGNMENT - 1) & -SegmentSalt.ALIGNMENT;
     }
 
     /** As {@link SegmentScan}. */
@@ -296,7 +296,7 @@ final class SegmentBytes {
             }
             int version = JournalCodec.version(record);
             if (version > program) {
-                throw new LaterFormat("record " + JournalCodec.ordinal(record), version, program);
+                throw new UnsupportedFormatException("record " + JournalCodec.ordinal(record), version, program);
             }
             return record;
         }
@@ -323,9 +323,9 @@ final class SegmentBytes {
             }
         }
 
-        Corruption damage(String proof) {
-            return new Corruption("the journal is corrupt: in segment " + number + " record " + records + ", at offset "
-                    + position + ", is missing or wrong: " + proof);
+        CorruptDataException damage(String proof) {
+            return new CorruptDataException("the journal is corrupt: in segment " + number + " record " + records
+                    + ", at offset " + position + ", is missing or wrong: " + proof);
         }
     }
 }

@@ -120,7 +120,7 @@ class SnapshotDirTest {
         sealAs(file, 3);
         assertThatIOException()
                 .isThrownBy(() -> snapshots.check(z(1)))
-                .isNotInstanceOf(Corruption.class)
+                .isNotInstanceOf(CorruptDataException.class)
                 .withMessageContaining(file + " was written by a later version of Latchkey: format 3");
     }
 
@@ -145,7 +145,7 @@ class SnapshotDirTest {
         Path file = Directories.list(dir).get(0);
         for (int at = 0; at < Files.size(file); at++) {
             Disk.flipBit(file, at);
-            assertThatExceptionOfType(Corruption.class)
+            assertThatExceptionOfType(CorruptDataException.class)
                     .as("byte %d", at)
                     .isThrownBy(() -> snapshots.read(z(1), InputStream::readAllBytes))
                     .withMessageContaining(file.toString());
@@ -161,7 +161,7 @@ class SnapshotDirTest {
         byte[] whole = Files.readAllBytes(file);
         for (int length = 0; length < whole.length; length++) {
             Files.write(file, Arrays.copyOf(whole, length));
-            assertThatExceptionOfType(Corruption.class)
+            assertThatExceptionOfType(CorruptDataException.class)
                     .as("length %d", length)
                     .isThrownBy(() -> snapshots.read(z(1), InputStream::readAllBytes));
         }
@@ -169,21 +169,21 @@ class SnapshotDirTest {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.APPEND)) {
             channel.write(ByteBuffer.allocate(1));
         }
-        assertThatExceptionOfType(Corruption.class).isThrownBy(() -> snapshots.check(z(1)));
+        assertThatExceptionOfType(CorruptDataException.class).isThrownBy(() -> snapshots.check(z(1)));
     }
 
     @Test
     void one_under_the_name_of_another_is_found() throws IOException {
         snapshots.write(z(1), out -> out.write(body(200)));
         Files.move(Directories.list(dir).get(0), dir.resolve("snapshot-0000000100000002"));
-        assertThatExceptionOfType(Corruption.class)
+        assertThatExceptionOfType(CorruptDataException.class)
                 .isThrownBy(() -> snapshots.check(z(2)))
                 .withMessageContaining("1:2");
     }
 
     @Test
     void a_missing_one_is_named() {
-        assertThatExceptionOfType(Corruption.class)
+        assertThatExceptionOfType(CorruptDataException.class)
                 .isThrownBy(() -> snapshots.read(z(9), InputStream::readAllBytes))
                 .withMessageContaining("snapshot-0000000100000009");
     }

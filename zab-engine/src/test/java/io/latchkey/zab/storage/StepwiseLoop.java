@@ -11,7 +11,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** An event loop on the thread that has made it. Its writes end when the test says so. */
-public final class StepwiseLoop implements DiskLoop {
+public final class StepwiseLoop implements AsyncDiskIo {
     private final Thread thread = Thread.currentThread();
     private final Queue<Write> begun = new ArrayDeque<>();
 

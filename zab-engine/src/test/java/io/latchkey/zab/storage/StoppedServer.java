@@ -61,7 +61,7 @@ final class StoppedServer {
         }
     }
 
-    static HistoryFold recovered(Path dir) throws IOException {
+    static JournalReplayer recovered(Path dir) throws IOException {
         return JournalRecovery.of(new SegmentFiles(dir.resolve("journal"))).fold();
     }
 
@@ -70,11 +70,11 @@ final class StoppedServer {
     }
 
     /** Refused, twice the same, with every file as it was. */
-    static ThrowableAssertAlternative<Corruption> assertRefused(Path dir) throws IOException {
+    static ThrowableAssertAlternative<CorruptDataException> assertRefused(Path dir) throws IOException {
         Map<Path, byte[]> before = contents(dir);
-        assertThatExceptionOfType(Corruption.class).isThrownBy(() -> Disk.stateOf(dir));
-        ThrowableAssertAlternative<Corruption> refusal =
-                assertThatExceptionOfType(Corruption.class).isThrownBy(() -> Disk.stateOf(dir));
+        assertThatExceptionOfType(CorruptDataException.class).isThrownBy(() -> Disk.stateOf(dir));
+        ThrowableAssertAlternative<CorruptDataException> refusal =
+                assertThatExceptionOfType(CorruptDataException.class).isThrownBy(() -> Disk.stateOf(dir));
         assertUnchanged(dir, before);
         return refusal;
     }

@@ -84,7 +84,7 @@ class DataTreeTest {
                         .digest())
                 .isEqualTo(expected.digest());
         assertThatThrownBy(() -> DataTree.empty().apply(1, record(create("/a"), expected.digest() + 1)))
-                .isInstanceOf(Inconsistency.class)
+                .isInstanceOf(InconsistentStateException.class)
                 .hasMessageContaining("digest");
     }
 
@@ -92,7 +92,7 @@ class DataTreeTest {
     void zxids_only_rise() {
         DataTree tree = force(DataTree.empty(), 5, new Txn.Noop());
         assertThatThrownBy(() -> tree.apply(5, record(new Txn.Noop(), tree.digest())))
-                .isInstanceOf(Inconsistency.class);
+                .isInstanceOf(InconsistentStateException.class);
         assertThat(tree.apply(7, record(new Txn.Noop(), tree.digest())).tree().zxid())
                 .isEqualTo(7);
     }
@@ -128,7 +128,7 @@ class DataTreeTest {
         DataTree tree = force(DataTree.empty(), 1, create("/a"));
         tree = force(tree, 2, new Txn.OpenSession(5, new byte[16], 1_000));
         DataTree ready = force(tree, 3, new Txn.Create("/e", null, Acl.OPEN, NodeKind.EPHEMERAL, 5));
-        assertThatThrownBy(() -> force(ready, 4, txn)).isInstanceOf(Inconsistency.class);
+        assertThatThrownBy(() -> force(ready, 4, txn)).isInstanceOf(InconsistentStateException.class);
     }
 
     @Test

@@ -288,7 +288,7 @@ class EntryQueueTest {
 
     /** The tree with a {@code /q} that has had so many children. */
     private static DataTree withCreateCount(DataTree tree, long count) {
-        TreeLoader loader = GivenNode.loader(tree.zxid());
+        TreeLoader loader = TestNodeSpec.loader(tree.zxid());
         tree.sessions().forEach(loader::session);
         load("", tree.root, count, loader);
         ZNode q = tree.node("/q");
@@ -296,8 +296,8 @@ class EntryQueueTest {
         return loader.finish(tree.digest() + TreeDigest.node(path, counting(q, count)) - q.digest(path));
     }
 
-    private static GivenNode counting(ZNode node, long count) {
-        return new GivenNode(node.data(), node.acl(), node.kind(), count, node.stat());
+    private static TestNodeSpec counting(ZNode node, long count) {
+        return new TestNodeSpec(node.data(), node.acl(), node.kind(), count, node.stat());
     }
 
     private static void load(String name, ZNode node, long count, TreeLoader loader) {

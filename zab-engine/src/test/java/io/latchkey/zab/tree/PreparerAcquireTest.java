@@ -145,10 +145,10 @@ class PreparerAcquireTest {
         assertFails(acquire(claim("locks/a", MINE + "lock-")), ErrorCode.BAD_ARGUMENTS);
         assertFails(acquire(new Request.NewEntry("/locks/a", -1, MINE + "lock-", null)), ErrorCode.BAD_ARGUMENTS);
         assertFails(
-                acquire(new Request.NewEntry("/locks/a", Acquisition.CONTAINERS_MAX + 1, MINE + "lock-", null)),
+                acquire(new Request.NewEntry("/locks/a", LockAcquirePlan.CONTAINERS_MAX + 1, MINE + "lock-", null)),
                 ErrorCode.BAD_ARGUMENTS);
         assertFails(acquire(new Request.NewEntry("/a/b/c", 2, MINE + "lock-", null)), ErrorCode.NO_NODE);
-        Request.NewEntry[] many = new Request.NewEntry[Acquisition.ENTRIES_MAX + 1];
+        Request.NewEntry[] many = new Request.NewEntry[LockAcquirePlan.ENTRIES_MAX + 1];
         for (int i = 0; i < many.length; i++) {
             many[i] = claim("/locks/" + i, MINE + "lock-");
         }

@@ -160,6 +160,6 @@ class WriteRuleTest {
     @Test
     void a_rule_that_adds_what_does_not_fit_is_a_bug_and_stops_the_leader() {
         Leader other = new Leader((Leader.Adding) (b, op, c) -> List.of(new Txn.Delete("/none")));
-        assertThatThrownBy(() -> other.create("/a")).isInstanceOf(Inconsistency.class);
+        assertThatThrownBy(() -> other.create("/a")).isInstanceOf(InconsistentStateException.class);
     }
 }

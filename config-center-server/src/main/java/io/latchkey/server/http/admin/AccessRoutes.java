@@ -5,31 +5,31 @@ import static io.vertx.core.http.HttpMethod.GET;
 import static io.vertx.core.http.HttpMethod.POST;
 import static io.vertx.core.http.HttpMethod.PUT;
 
+import io.latchkey.server.http.support.ApiJson;
 import io.latchkey.server.http.support.ApiRequest;
+import io.latchkey.server.http.support.ApiResponse;
+import io.latchkey.server.http.support.AuthenticatedCaller;
 import io.latchkey.server.http.support.BodyFields;
-import io.latchkey.server.http.support.Content;
 import io.latchkey.server.http.support.Endpoint;
-import io.latchkey.server.http.support.HttpLoop;
-import io.latchkey.server.http.support.Json;
-import io.latchkey.server.http.support.Need;
-import io.latchkey.server.http.support.Problem;
-import io.latchkey.server.http.support.Reply;
-import io.latchkey.server.http.support.Visitor;
+import io.latchkey.server.http.support.HttpLoopContext;
+import io.latchkey.server.http.support.ProblemException;
+import io.latchkey.server.http.support.RequestBodyType;
+import io.latchkey.server.http.support.RequiredPermission;
 import io.latchkey.server.membership.Feature;
-import io.latchkey.server.security.account.AccessRefusal;
+import io.latchkey.server.security.account.AccessChangeException;
 import io.latchkey.server.security.authn.SaslDigest;
-import io.latchkey.server.security.authz.AccessRights;
-import io.latchkey.server.security.authz.AccessRights.Decision;
-import io.latchkey.server.security.authz.AccessTree;
+import io.latchkey.server.security.authz.AccessPolicy;
+import io.latchkey.server.security.authz.AccessPolicy.Decision;
+import io.latchkey.server.security.authz.AccessStore;
+import io.latchkey.server.security.authz.Action;
 import io.latchkey.server.security.authz.Identity;
+import io.latchkey.server.security.authz.LinkedIdentities;
+import io.latchkey.server.security.authz.OidcUser.ProviderAccount;
 import io.latchkey.server.security.authz.PasswordHash;
-import io.latchkey.server.security.authz.Persons;
-import io.latchkey.server.security.authz.ProviderPerson.ProviderAccount;
+import io.latchkey.server.security.authz.Permission;
+import io.latchkey.server.security.authz.Resource;
 import io.latchkey.server.security.authz.Role;
-import io.latchkey.server.security.authz.Rule;
-import io.latchkey.server.security.authz.Target;
 import io.latchkey.server.security.authz.User;
-import io.latchkey.server.security.authz.Verb;
 import io.latchkey.zab.tree.DataTree;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
@@ -40,7 +40,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Users and roles: lists and changes them, signs users out, and explains who may do what. */
-public record AccessRoutes(HttpLoop loop) {
+public record AccessRoutes(HttpLoopContext loop) {
     private static final String USERS = "/api/v1/access/users";
     private static final String ROLES = "/api/v1/access/roles";
     private static final String SAME_AS = "samePersonAs";
@@ -50,23 +50,30 @@ public record AccessRoutes(HttpLoop loop) {
     private static final String WITH_TOKENS = "withTokens";
 
     public List<Endpoint> endpoints() {
-        Need administer = Need.ensemble(Verb.ADMINISTER);
+        RequiredPermission administer = RequiredPermission.ensemble(Action.ADMINISTER);
         return List.of(
                 Endpoint.of(GET, USERS, administer, this::listUsers).forAdministrators(),
                 Endpoint.of(PUT, USERS + "/{user}", administer, this::putUser, WITH_TOKENS)
-                        .taking(Content.JSON)
+                        .taking(RequestBodyType.JSON)
                         .forAdministrators(),
                 Endpoint.of(DELETE, USERS + "/{user}", administer, this::removeUser, WITH_TOKENS)
                         .forAdministrators(),
                 Endpoint.of(POST, USERS + "/{user}/sign-out", administer, this::signOut)
                         .forAdministrators(),
-                Endpoint.of(GET, ROLES, Need.SIGNED_IN, this::listRoles),
+                Endpoint.of(GET, ROLES, RequiredPermission.SIGNED_IN, this::listRoles),
                 Endpoint.of(PUT, ROLES + "/{role}", administer, this::putRole)
-                        .taking(Content.JSON)
+                        .taking(RequestBodyType.JSON)
                         .forAdministrators(),
                 Endpoint.of(DELETE, ROLES + "/{role}", administer, this::removeRole)
                         .forAdministrators(),
-                Endpoint.of(GET, "/api/v1/access/explain", Need.SIGNED_IN, this::explain, "who", "verb", "target"));
+                Endpoint.of(
+                        GET,
+                        "/api/v1/access/explain",
+                        RequiredPermission.SIGNED_IN,
+                        this::explain,
+                        "who",
+                        "verb",
+                        "target"));
     }
 
     private void listUsers(ApiRequest request) {
@@ -74,17 +81,17 @@ public record AccessRoutes(HttpLoop loop) {
     }
 
     /** @param name of a person of whom only the users are told; null for all */
-    private Reply users(DataTree tree, @Nullable String name) {
-        AccessRights rights = loop.rights(tree);
-        Persons persons = Persons.of(tree, rights);
-        JsonArray users = Json.array(
+    private ApiResponse users(DataTree tree, @Nullable String name) {
+        AccessPolicy rights = loop.rights(tree);
+        LinkedIdentities persons = LinkedIdentities.of(tree, rights);
+        JsonArray users = ApiJson.array(
                 rights.users().stream().filter(user -> name == null || persons.areSame(name, user.name())),
                 user -> json(user, rights, persons, tree));
-        return Reply.ok(new JsonObject().put("users", users));
+        return ApiResponse.ok(new JsonObject().put("users", users));
     }
 
-    private static JsonObject json(User user, AccessRights rights, Persons persons, DataTree tree) {
-        JsonArray tokens = Json.array(
+    private static JsonObject json(User user, AccessPolicy rights, LinkedIdentities persons, DataTree tree) {
+        JsonArray tokens = ApiJson.array(
                 rights.tokensMadeBy(user.name()),
                 token -> new JsonObject().put("id", token.id()).put("name", token.name()));
         ProviderAccount account = user.account();
@@ -98,11 +105,11 @@ public record AccessRoutes(HttpLoop loop) {
                 .put("tokens", tokens)
                 .put(SAME_AS, persons.said(user.name()))
                 .put("samePerson", others(persons, user.name()))
-                .put(BodyFields.VERSION, AccessTree.versionOfUser(tree, user.name()));
+                .put(BodyFields.VERSION, AccessStore.versionOfUser(tree, user.name()));
     }
 
     /** The other names of the human who has this one. */
-    private static JsonArray others(Persons persons, String user) {
+    private static JsonArray others(LinkedIdentities persons, String user) {
         return new JsonArray(
                 persons.names(user).stream().filter(name -> !name.equals(user)).toList());
     }
@@ -113,19 +120,19 @@ public record AccessRoutes(HttpLoop loop) {
         JsonObject body = request.json(USER_FIELDS);
         String password = body.containsKey("password") ? BodyFields.text(body, "password") : null;
         if (password != null && !PasswordHash.isPassword(password)) {
-            throw Problem.badRequest(PasswordHash.PASSWORD);
+            throw ProblemException.badRequest(PasswordHash.PASSWORD);
         }
         List<String> roles = body.containsKey("roles") ? BodyFields.texts(body, "roles") : null;
         Boolean disabled = body.containsKey("disabled") ? BodyFields.isTrue(body, "disabled") : null;
         String samePerson = body.containsKey(SAME_AS) ? samePerson(body) : null;
         boolean sasl = BodyFields.isTrue(body, "sasl");
         if (sasl && password == null) {
-            throw Problem.badRequest("\"sasl\": true requires a new \"password\"");
+            throw ProblemException.badRequest("\"sasl\": true requires a new \"password\"");
         }
         String secret = sasl && password != null ? SaslDigest.secret(name, password) : null;
         loop.serving();
         requireNewServers();
-        Visitor visitor = request.visitor();
+        AuthenticatedCaller visitor = request.visitor();
         Future<@Nullable String> hash = password == null
                 ? Future.succeededFuture()
                 : loop.passwords().make(password).map(made -> made);
@@ -137,7 +144,7 @@ public record AccessRoutes(HttpLoop loop) {
                     User there = before == null ? new User(name, null, null, List.of(), false) : before;
                     User now = there.with(
                             roles != null ? roles : there.roles(), disabled != null ? disabled : there.disabled());
-                    Grants.require(visitor, change.rights(), now.roles());
+                    PrivilegeEscalationGuard.require(visitor, change.rights(), now.roles());
                     requireNoPerson(there, made != null || !now.roles().equals(there.roles()));
                     change.put(made == null ? now : now.withPassword(made, secret));
                     if (samePerson != null) {
@@ -148,9 +155,9 @@ public record AccessRoutes(HttpLoop loop) {
                     }
                 }))
                 .map(tree -> {
-                    AccessRights rights = loop.rights(tree);
+                    AccessPolicy rights = loop.rights(tree);
                     User now = Objects.requireNonNull(rights.user(name));
-                    return Reply.ok(json(now, rights, Persons.of(tree, rights), tree));
+                    return ApiResponse.ok(json(now, rights, LinkedIdentities.of(tree, rights), tree));
                 }));
     }
 
@@ -165,7 +172,7 @@ public record AccessRoutes(HttpLoop loop) {
     private static void requireNoPerson(User user, boolean changes) {
         ProviderAccount account = user.account();
         if (account != null && changes) {
-            throw AccessRefusal.conflict("'" + user.name() + "' is an SSO user of " + account.issuer()
+            throw AccessChangeException.conflict("'" + user.name() + "' is an SSO user of " + account.issuer()
                     + ", whose roles come from the identity provider's groups. An SSO user can only be disabled or"
                     + " removed; choose another name for a local user");
         }
@@ -187,7 +194,7 @@ public record AccessRoutes(HttpLoop loop) {
                         change.removeTokensOf(name);
                     }
                 })
-                .map(tree -> Reply.noContent()));
+                .map(tree -> ApiResponse.noContent()));
     }
 
     /** Ends all by which a person is signed in, under all of his names; if asked, also what he has made. */
@@ -208,19 +215,19 @@ public record AccessRoutes(HttpLoop loop) {
     static String name(ApiRequest request, String of) {
         String name = request.part(of);
         if (!User.isName(name)) {
-            throw Problem.badName("invalid " + of + " name '" + name + "': " + User.NAME);
+            throw ProblemException.badName("invalid " + of + " name '" + name + "': " + User.NAME);
         }
         return name;
     }
 
     private void listRoles(ApiRequest request) {
-        Visitor visitor = request.visitor();
+        AuthenticatedCaller visitor = request.visitor();
         loop.read(request, tree -> {
-            AccessRights rights = loop.rights(tree);
-            JsonArray roles = Json.array(
+            AccessPolicy rights = loop.rights(tree);
+            JsonArray roles = ApiJson.array(
                     rights.roles().stream().filter(role -> rights.shows(visitor.who(), role)),
                     role -> json(role, tree));
-            return Reply.ok(new JsonObject().put("roles", roles));
+            return ApiResponse.ok(new JsonObject().put("roles", roles));
         });
     }
 
@@ -230,63 +237,64 @@ public record AccessRoutes(HttpLoop loop) {
                 .put("builtIn", role.isBuiltIn())
                 .put(
                         "rules",
-                        new JsonArray(role.rules().stream().map(Rule::toString).toList()))
-                .put(BodyFields.VERSION, AccessTree.versionOfRole(tree, role.name()));
+                        new JsonArray(
+                                role.rules().stream().map(Permission::toString).toList()))
+                .put(BodyFields.VERSION, AccessStore.versionOfRole(tree, role.name()));
     }
 
     private void putRole(ApiRequest request) {
         String name = name(request, "role");
         JsonObject body = request.json(Set.of("rules", BodyFields.VERSION));
-        List<Rule> rules = BodyFields.parsed(
-                () -> BodyFields.texts(body, "rules").stream().map(Rule::parse).toList());
-        Visitor visitor = request.visitor();
+        List<Permission> rules = BodyFields.parsed(() ->
+                BodyFields.texts(body, "rules").stream().map(Permission::parse).toList());
+        AuthenticatedCaller visitor = request.visitor();
         Role role = new Role(name, rules);
         int seen = BodyFields.seen(body);
         request.answer(loop.changeAccess(request, change -> {
                     change.requireSeenRole(name, seen);
-                    Grants.requireRules(visitor, change.rights(), role);
+                    PrivilegeEscalationGuard.requireRules(visitor, change.rights(), role);
                     change.put(role);
                 })
-                .map(tree -> Reply.ok(json(role, tree))));
+                .map(tree -> ApiResponse.ok(json(role, tree))));
     }
 
     private void removeRole(ApiRequest request) {
         String name = name(request, "role");
-        Visitor visitor = request.visitor();
+        AuthenticatedCaller visitor = request.visitor();
         request.answer(loop.changeAccess(request, change -> {
                     change.removeRole(name);
                     if (name.equals(Role.ANONYMOUS)) {
-                        Grants.requireEverything(
+                        PrivilegeEscalationGuard.requireEverything(
                                 visitor,
                                 change.rights(),
                                 "without its rules, role " + name + " grants almost all permissions to every client");
                     }
                 })
-                .map(tree -> Reply.noContent()));
+                .map(tree -> ApiResponse.noContent()));
     }
 
     /** Tells whether somebody may do something, and by which rule. Only administrators may ask about others. */
     private void explain(ApiRequest request) {
-        Verb verb =
-                BodyFields.parsed(() -> Rule.parse(required(request, "verb")).verb());
-        Target target = BodyFields.parsed(() -> Target.parse(verb, required(request, "target")));
+        Action verb = BodyFields.parsed(
+                () -> Permission.parse(required(request, "verb")).verb());
+        Resource target = BodyFields.parsed(() -> Resource.parse(verb, required(request, "target")));
         String who = request.query("who");
-        Visitor visitor = request.visitor();
+        AuthenticatedCaller visitor = request.visitor();
         loop.read(request, tree -> {
-            AccessRights rights = loop.rights(tree);
+            AccessPolicy rights = loop.rights(tree);
             Identity asked = visitor.who();
             if (who != null && !who.equals(asked.toString())) {
-                request.require(Verb.ADMINISTER, Target.ENSEMBLE);
+                request.require(Action.ADMINISTER, Resource.ENSEMBLE);
                 asked = rights.user(who) != null ? Identity.user(who) : Identity.token(who);
                 if (!rights.isValid(asked, loop.wallClockMs())) {
-                    throw Problem.notFound(
+                    throw ProblemException.notFound(
                             rights.user(who) != null
                                     ? "user '" + who + "' is disabled"
                                     : "'" + who + "' is neither a user nor the ID of a valid access token");
                 }
             }
             Decision decision = rights.decide(asked, verb, target);
-            return Reply.ok(new JsonObject()
+            return ApiResponse.ok(new JsonObject()
                     .put("who", asked.toString())
                     .put("verb", verb.word())
                     .put("target", target.toString())
@@ -299,7 +307,7 @@ public record AccessRoutes(HttpLoop loop) {
     private static String required(ApiRequest request, String name) {
         String text = request.query(name);
         if (text == null) {
-            throw Problem.badRequest(
+            throw ProblemException.badRequest(
                     "query parameter " + name + " is required, for example ?verb=write&target=orders/pool.max");
         }
         return text;

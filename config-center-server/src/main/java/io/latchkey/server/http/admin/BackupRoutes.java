@@ -2,18 +2,18 @@ package io.latchkey.server.http.admin;
 
 import static io.vertx.core.http.HttpMethod.GET;
 
-import io.latchkey.server.audit.AuditLog;
+import io.latchkey.server.audit.AuditEventRecorder;
 import io.latchkey.server.backup.Backup;
+import io.latchkey.server.http.support.ApiJson;
 import io.latchkey.server.http.support.ApiRequest;
+import io.latchkey.server.http.support.AuthenticatedCaller;
 import io.latchkey.server.http.support.Endpoint;
-import io.latchkey.server.http.support.HttpLoop;
-import io.latchkey.server.http.support.Json;
-import io.latchkey.server.http.support.Need;
-import io.latchkey.server.http.support.Problem;
+import io.latchkey.server.http.support.HttpLoopContext;
+import io.latchkey.server.http.support.ProblemException;
 import io.latchkey.server.http.support.RequestTrace;
+import io.latchkey.server.http.support.RequiredPermission;
 import io.latchkey.server.http.support.Responses;
-import io.latchkey.server.http.support.Visitor;
-import io.latchkey.server.security.authz.Verb;
+import io.latchkey.server.security.authz.Action;
 import io.latchkey.zab.tree.DataTree;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -33,7 +33,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Sends a backup of everything. Only for administrators, since it also holds the hashes of passwords. */
-public record BackupRoutes(HttpLoop loop) {
+public record BackupRoutes(HttpLoopContext loop) {
     private static final Logger log = LoggerFactory.getLogger(BackupRoutes.class);
 
     /** Name of the lock that allows one backup at a time, and of the thread that writes it. */
@@ -43,14 +43,15 @@ public record BackupRoutes(HttpLoop loop) {
     private static final int PIECE_BYTES = 1 << 18;
 
     public List<Endpoint> endpoints() {
-        return List.of(Endpoint.of(GET, "/api/v1/cluster/backup", Need.ensemble(Verb.ADMINISTER), this::send)
-                .forAdministrators());
+        return List.of(
+                Endpoint.of(GET, "/api/v1/cluster/backup", RequiredPermission.ensemble(Action.ADMINISTER), this::send)
+                        .forAdministrators());
     }
 
     /** Any server can send a backup. It has everything that was committed on any server before the request. */
     private void send(ApiRequest request) {
-        Visitor visitor = request.visitor();
-        Grants.requireEverything(visitor, visitor.rights(), "a backup contains all data");
+        AuthenticatedCaller visitor = request.visitor();
+        PrivilegeEscalationGuard.requireEverything(visitor, visitor.rights(), "a backup contains all data");
         loop.serving();
         HttpServerResponse response = request.context().response();
         Vertx vertx = request.context().vertx();
@@ -62,12 +63,14 @@ public record BackupRoutes(HttpLoop loop) {
                 .onThisLoop(vertx.sharedData().getLocalLockWithTimeout(NAME, TURN_MS))
                 .onFailure(busy -> Responses.fail(
                         request.context(),
-                        Problem.overloaded("another backup is in progress on this server; retry when it has finished")))
-                .onSuccess(turn -> AuditLog.add(loop.view(), visitor.provenance(), "back up", "everything", "begun")
+                        ProblemException.overloaded(
+                                "another backup is in progress on this server; retry when it has finished")))
+                .onSuccess(turn -> AuditEventRecorder.add(
+                                loop.view(), visitor.provenance(), "back up", "everything", "begun")
                         .compose(told -> loop.timed(loop.view().sync()))
                         .onFailure(e -> {
                             turn.release();
-                            Responses.fail(request.context(), Problem.of(e, false));
+                            Responses.fail(request.context(), ProblemException.of(e, false));
                         })
                         .onSuccess(tree -> write(request, tree, turn)));
     }
@@ -78,7 +81,7 @@ public record BackupRoutes(HttpLoop loop) {
         response.setChunked(true)
                 .putHeader("Content-Type", "application/octet-stream")
                 .putHeader("Content-Disposition", "attachment; filename=\"latchkey.backup\"")
-                .putHeader("Latchkey-Zxid", Json.zxid(tree.zxid()));
+                .putHeader("Latchkey-Zxid", ApiJson.zxid(tree.zxid()));
         WorkerExecutor thread = request.context().vertx().createSharedWorkerExecutor(NAME, 1, 1, TimeUnit.DAYS);
         thread.executeBlocking(() -> {
                     ResponseOutput client = new ResponseOutput(response);
@@ -96,7 +99,8 @@ public record BackupRoutes(HttpLoop loop) {
                         loop.view()
                                 .submit(Backup.taken(loop.view().tree()))
                                 .onFailure(e -> log.warn("cannot record the time of this backup: {}", e.toString()));
-                        AuditLog.add(loop.view(), request.visitor().provenance(), "back up", "everything", "done");
+                        AuditEventRecorder.add(
+                                loop.view(), request.visitor().provenance(), "back up", "everything", "done");
                     } else {
                         RequestTrace.of(request.context())
                                 .during(() -> log.warn("backup aborted: {}", String.valueOf(done.cause())));

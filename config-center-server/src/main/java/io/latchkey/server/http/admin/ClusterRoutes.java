@@ -4,27 +4,27 @@ import static io.vertx.core.http.HttpMethod.DELETE;
 import static io.vertx.core.http.HttpMethod.GET;
 
 import io.latchkey.protocol.ZPath;
-import io.latchkey.server.delivery.FollowingClient;
+import io.latchkey.server.delivery.ConfigSubscriber;
+import io.latchkey.server.http.support.ApiJson;
 import io.latchkey.server.http.support.ApiRequest;
+import io.latchkey.server.http.support.ApiResponse;
+import io.latchkey.server.http.support.AuthenticatedCaller;
 import io.latchkey.server.http.support.Endpoint;
-import io.latchkey.server.http.support.HttpLoop;
+import io.latchkey.server.http.support.HttpLoopContext;
 import io.latchkey.server.http.support.HttpUsage;
-import io.latchkey.server.http.support.Json;
-import io.latchkey.server.http.support.Need;
-import io.latchkey.server.http.support.Problem;
-import io.latchkey.server.http.support.Reply;
-import io.latchkey.server.http.support.Visitor;
-import io.latchkey.server.lock.LockInspection;
-import io.latchkey.server.membership.DataRoom;
+import io.latchkey.server.http.support.ProblemException;
+import io.latchkey.server.http.support.RequiredPermission;
+import io.latchkey.server.lock.LockInspector;
+import io.latchkey.server.membership.ClusterCapacity;
 import io.latchkey.server.membership.Feature;
-import io.latchkey.server.membership.ServerEntry;
+import io.latchkey.server.membership.MemberSpec;
 import io.latchkey.server.monitoring.ClusterStatus;
 import io.latchkey.server.monitoring.ClusterView;
-import io.latchkey.server.monitoring.Presences.At;
-import io.latchkey.server.monitoring.Presences.Present;
+import io.latchkey.server.monitoring.RemotePresenceTable.At;
+import io.latchkey.server.monitoring.RemotePresenceTable.Present;
 import io.latchkey.server.monitoring.ServerStatus;
 import io.latchkey.server.monitoring.ServerStatus.Lag;
-import io.latchkey.server.security.authz.Verb;
+import io.latchkey.server.security.authz.Action;
 import io.latchkey.server.zk.ClientConnection;
 import io.latchkey.zab.core.Member;
 import io.latchkey.zab.core.QuorumConfig;
@@ -48,18 +48,22 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** The ensemble: who leads, how each server is, and the sessions of clients with what they hold, wait for and read. */
-public record ClusterRoutes(HttpLoop loop) {
+public record ClusterRoutes(HttpLoopContext loop) {
     private static final String SESSIONS = "/api/v1/sessions";
     private static final int SESSIONS_MAX = 1_000;
     private static final int EACH_MAX = 100;
 
     public List<Endpoint> endpoints() {
         return List.of(
-                Endpoint.of(GET, "/api/v1/cluster", Need.ensemble(Verb.READ), this::cluster)
+                Endpoint.of(GET, "/api/v1/cluster", RequiredPermission.ensemble(Action.READ), this::cluster)
                         .asEssential(),
-                Endpoint.of(GET, "/api/v1/ports", Need.NOTHING, this::ports),
-                Endpoint.read(SESSIONS, Need.ensemble(Verb.READ), this::listSessions),
-                Endpoint.of(DELETE, SESSIONS + "/{session}", Need.ensemble(Verb.ADMINISTER), this::endSession)
+                Endpoint.of(GET, "/api/v1/ports", RequiredPermission.NOTHING, this::ports),
+                Endpoint.read(SESSIONS, RequiredPermission.ensemble(Action.READ), this::listSessions),
+                Endpoint.of(
+                                DELETE,
+                                SESSIONS + "/{session}",
+                                RequiredPermission.ensemble(Action.ADMINISTER),
+                                this::endSession)
                         .forAdministrators());
     }
 
@@ -67,7 +71,7 @@ public record ClusterRoutes(HttpLoop loop) {
     private void ports(ApiRequest request) {
         Map<String, String> settings =
                 loop.dependencies().report().apply(loop.view()).settings();
-        request.answer(Reply.ok(new JsonObject()
+        request.answer(ApiResponse.ok(new JsonObject()
                 .put("client", Integer.valueOf(settings.getOrDefault("clientPort", "-1")))
                 .put("clientTls", Integer.valueOf(settings.getOrDefault("secureClientPort", "-1")))));
     }
@@ -84,9 +88,9 @@ public record ClusterRoutes(HttpLoop loop) {
                 .put("role", state.role().name())
                 .put("leader", state.leader())
                 .put("epoch", state.epoch())
-                .put("lastZxid", Json.zxid(status.lastZxid()))
-                .put("committedZxid", Json.zxid(status.committedZxid()))
-                .put("lastSnapshotZxid", Json.zxid(status.lastSnapshotZxid()))
+                .put("lastZxid", ApiJson.zxid(status.lastZxid()))
+                .put("committedZxid", ApiJson.zxid(status.committedZxid()))
+                .put("lastSnapshotZxid", ApiJson.zxid(status.lastSnapshotZxid()))
                 .put("journalBytes", status.journalBytes())
                 .put("diskFreeBytes", status.disk().freeBytes())
                 .put("readOnly", status.disk().low())
@@ -105,12 +109,12 @@ public record ClusterRoutes(HttpLoop loop) {
                 .put("supportedFeatureLevel", Feature.SUPPORTED_LEVEL)
                 .put("membersVersion", cluster.membership().version(tree))
                 .put("servers", ServerList.of(status, cluster.membership().of(tree), cluster.status()));
-        request.answer(Reply.ok(json));
+        request.answer(ApiResponse.ok(json));
     }
 
     /** How much more this server's heap can take. */
     private JsonObject room(DataTree tree) {
-        DataRoom room = loop.cluster().status().room();
+        ClusterCapacity room = loop.cluster().status().room();
         HttpUsage http = loop.dependencies().usage();
         Map<String, Object> shares = new LinkedHashMap<>(room.budget().shares());
         room.ledger().accounts().forEach(account -> shares.put(account.name(), account.limit()));
@@ -135,27 +139,27 @@ public record ClusterRoutes(HttpLoop loop) {
             for (ClientConnection connection : loop.dependencies().clients().get()) {
                 connected.put(connection.sessionId(), connection);
             }
-            Map<Long, List<FollowingClient>> following =
+            Map<Long, List<ConfigSubscriber>> following =
                     loop.dependencies().deliveries().ownBySession();
             JsonArray array = new JsonArray();
             tree.sessions().stream()
                     .sorted(Comparator.comparingLong(Session::id))
                     .limit(SESSIONS_MAX)
                     .forEach(session -> {
-                        List<FollowingClient> feeds = following.getOrDefault(session.id(), List.of());
+                        List<ConfigSubscriber> feeds = following.getOrDefault(session.id(), List.of());
                         array.add(session(request.visitor(), tree, session, connected.get(session.id()), feeds));
                     });
-            return Reply.ok(
+            return ApiResponse.ok(
                     new JsonObject().put("total", tree.sessions().size()).put("sessions", array));
         });
     }
 
     private JsonObject session(
-            Visitor visitor,
+            AuthenticatedCaller visitor,
             DataTree tree,
             Session session,
             @Nullable ClientConnection connection,
-            List<FollowingClient> feeds) {
+            List<ConfigSubscriber> feeds) {
         At place = connection == null
                 ? loop.cluster().sessions().of(session.id())
                 : new At(loop.view().state().serverId(), new Present(connection.address(), connection.user()));
@@ -174,8 +178,8 @@ public record ClusterRoutes(HttpLoop loop) {
             ZNode node = tree.node(path);
             if (node != null && tree.queue(queue).position(entry) != null) {
                 (tree.queue(queue).isGranted(entry) ? holds : waits)
-                        .add(new JsonObject().put("path", queue).put("name", LockInspection.name(queue)));
-                owner = LockInspection.entry(entry, node).owner();
+                        .add(new JsonObject().put("path", queue).put("name", LockInspector.name(queue)));
+                owner = LockInspector.entry(entry, node).owner();
             }
         }
         JsonArray reads = new JsonArray();
@@ -186,7 +190,7 @@ public record ClusterRoutes(HttpLoop loop) {
                 .limit(EACH_MAX)
                 .forEach(reads::add);
         return new JsonObject()
-                .put("id", Json.session(session.id()))
+                .put("id", ApiJson.session(session.id()))
                 .put("timeoutMs", session.timeoutMs())
                 .put("address", connection == null ? null : connection.address())
                 .put("user", connection == null || connection.user().isEmpty() ? null : connection.user())
@@ -211,17 +215,19 @@ public record ClusterRoutes(HttpLoop loop) {
         long id = sessionId(request.part("session"));
         loop.serving();
         if (loop.view().tree().session(id) == null) {
-            throw Problem.notFound("session " + Json.session(id) + " not found; it has expired or was closed");
+            throw ProblemException.notFound(
+                    "session " + ApiJson.session(id) + " not found; it has expired or was closed");
         }
         request.answer(loop.submit(new Submission(0, 0, request.visitor().caller(), null, new Request.CloseSession(id)))
-                .map(committed -> Reply.noContent()));
+                .map(committed -> ApiResponse.noContent()));
     }
 
     private static long sessionId(String text) {
         try {
             return Long.parseUnsignedLong(text.startsWith("0x") ? text.substring(2) : text, 16);
         } catch (NumberFormatException e) {
-            throw Problem.badRequest("invalid session ID '" + text + "': must be 0x followed by hexadecimal digits");
+            throw ProblemException.badRequest(
+                    "invalid session ID '" + text + "': must be 0x followed by hexadecimal digits");
         }
     }
 
@@ -294,11 +300,11 @@ public record ClusterRoutes(HttpLoop loop) {
                     .put("kind", member == null ? NO_MEMBER : member.kind().name())
                     .put("role", role)
                     .put("state", state)
-                    .put("ackedZxid", ackedZxid == null ? null : Json.zxid(ackedZxid));
+                    .put("ackedZxid", ackedZxid == null ? null : ApiJson.zxid(ackedZxid));
             if (member != null) {
                 json.put("weight", member.weight());
                 if (!member.address().isEmpty()) {
-                    ServerEntry entry = ServerEntry.of(member);
+                    MemberSpec entry = MemberSpec.of(member);
                     json.put("address", entry.peers().toString());
                     json.put(
                             "clients",

@@ -3,25 +3,25 @@ package io.latchkey.server.http.admin;
 import static io.vertx.core.http.HttpMethod.GET;
 
 import io.latchkey.server.backup.Backup;
-import io.latchkey.server.common.Attention;
+import io.latchkey.server.common.ActiveAlerts;
 import io.latchkey.server.common.MemoryAccount;
 import io.latchkey.server.common.WorkerPool;
-import io.latchkey.server.config.NamespaceRoom;
+import io.latchkey.server.config.NamespaceQuota;
 import io.latchkey.server.http.support.ApiRequest;
+import io.latchkey.server.http.support.ApiResponse;
+import io.latchkey.server.http.support.AuthenticatedCaller;
 import io.latchkey.server.http.support.Endpoint;
-import io.latchkey.server.http.support.HttpLoop;
-import io.latchkey.server.http.support.Need;
-import io.latchkey.server.http.support.Problem;
-import io.latchkey.server.http.support.Reply;
-import io.latchkey.server.http.support.Visitor;
-import io.latchkey.server.lock.Deadlocks.Deadlock;
+import io.latchkey.server.http.support.HttpLoopContext;
+import io.latchkey.server.http.support.ProblemException;
+import io.latchkey.server.http.support.RequiredPermission;
+import io.latchkey.server.lock.DeadlockRegistry.Deadlock;
 import io.latchkey.server.monitoring.ClusterView;
-import io.latchkey.server.monitoring.MetricText;
-import io.latchkey.server.monitoring.ServerMeters;
+import io.latchkey.server.monitoring.EngineMeterBinder;
+import io.latchkey.server.monitoring.PrometheusTextWriter;
 import io.latchkey.server.monitoring.ServerStatus.Lag;
-import io.latchkey.server.security.authz.Target;
-import io.latchkey.server.security.authz.Verb;
-import io.latchkey.server.security.tls.PortTls;
+import io.latchkey.server.security.authz.Action;
+import io.latchkey.server.security.authz.Resource;
+import io.latchkey.server.security.tls.ServerTls;
 import io.latchkey.server.zkadmin.AdminCommands;
 import io.latchkey.zab.core.Role;
 import io.latchkey.zab.runtime.EngineStatus;
@@ -66,37 +66,39 @@ public final class HealthRoutes {
     /** By both of their names: what they tell has paths of znodes, and so names of keys and locks. */
     private static final Set<String> WITH_PATHS = Set.of("dump", "watches", "wchc", "watches_by_path", "wchp");
 
-    private static final List<Target> ALL_PATHS = List.of(Target.namespace(""), Target.lock(""), Target.path("/"));
+    private static final List<Resource> ALL_PATHS =
+            List.of(Resource.namespace(""), Resource.lock(""), Resource.path("/"));
 
     private final ReentrantLock lock = new ReentrantLock();
-    private final HttpLoop loop;
-    private @Nullable ServerMeters meters;
+    private final HttpLoopContext loop;
+    private @Nullable EngineMeterBinder meters;
 
-    public HealthRoutes(HttpLoop loop) {
+    public HealthRoutes(HttpLoopContext loop) {
         this.loop = loop;
     }
 
     public List<Endpoint> endpoints() {
         return List.of(
-                Endpoint.of(GET, "/livez", Need.NOTHING, this::live).asEssential(),
-                Endpoint.of(GET, "/readyz", Need.NOTHING, this::ready, "verbose")
+                Endpoint.of(GET, "/livez", RequiredPermission.NOTHING, this::live)
                         .asEssential(),
-                Endpoint.of(GET, "/healthz", Need.NOTHING, this::ready, "verbose")
+                Endpoint.of(GET, "/readyz", RequiredPermission.NOTHING, this::ready, "verbose")
                         .asEssential(),
-                Endpoint.of(GET, "/metrics", Need.ensemble(Verb.READ), this::metrics)
+                Endpoint.of(GET, "/healthz", RequiredPermission.NOTHING, this::ready, "verbose")
                         .asEssential(),
-                Endpoint.of(GET, COMMANDS, Need.ensemble(Verb.READ), this::listCommands),
+                Endpoint.of(GET, "/metrics", RequiredPermission.ensemble(Action.READ), this::metrics)
+                        .asEssential(),
+                Endpoint.of(GET, COMMANDS, RequiredPermission.ensemble(Action.READ), this::listCommands),
                 Endpoint.of(
                         GET,
                         COMMANDS + "/{command}",
-                        Need.ensemble(Verb.ADMINISTER),
+                        RequiredPermission.ensemble(Action.ADMINISTER),
                         this::runCommand,
                         AdminCommands.TRACE_MASK));
     }
 
     /** Answers even when the server does not serve, since that is when the figures are needed most. */
     private void metrics(ApiRequest request) {
-        MetricText text = new MetricText();
+        PrometheusTextWriter text = new PrometheusTextWriter();
         DataTree tree = loop.latest();
         ClusterView cluster = loop.cluster();
         EngineStatus status = loop.engine().status();
@@ -163,7 +165,7 @@ public final class HealthRoutes {
                 "latchkey_clock_difference_seconds",
                 "Largest clock skew between this server and another server.",
                 TimeUnit.MILLISECONDS.toSeconds(cluster.status().clocks().differenceMs()));
-        Attention attention = loop.dependencies().attention();
+        ActiveAlerts attention = loop.dependencies().attention();
         text.gauge(
                         "latchkey_attention",
                         "Number of active warnings. /readyz?verbose lists them.",
@@ -171,33 +173,33 @@ public final class HealthRoutes {
                 .gauge(
                         "latchkey_audit_file_failing",
                         "1 if the audit log cannot be written to http.auditFile.",
-                        attention.has(Attention.AUDIT_FILE))
+                        attention.has(ActiveAlerts.AUDIT_FILE))
                 .gauge(
                         "latchkey_audit_syslog_failing",
                         "1 if the audit log cannot be sent to http.auditSyslog.",
-                        attention.has(Attention.AUDIT_SYSLOG))
+                        attention.has(ActiveAlerts.AUDIT_SYSLOG))
                 .gauge(
                         "latchkey_data_set_aside",
                         "1 if this server has quarantined corrupt data.",
-                        attention.has(Attention.DAMAGED))
+                        attention.has(ActiveAlerts.DAMAGED))
                 .gauge(
                         "latchkey_last_backup_timestamp_seconds",
                         "Unix time of the most recent backup from any server, or 0 if there is none.",
                         TimeUnit.MILLISECONDS.toSeconds(Backup.lastMs(tree)));
-        PortTls tls = loop.config().tls();
+        ServerTls tls = loop.config().tls();
         if (tls != null) {
             text.gauge(
                     "latchkey_http_certificate_expiry_seconds",
                     "Unix time at which the certificate of the HTTP port expires.",
                     tls.expires().getEpochSecond());
         }
-        Map<String, PortTls> certificates = loop.dependencies().certificates(loop.config());
+        Map<String, ServerTls> certificates = loop.dependencies().certificates(loop.config());
         if (!certificates.isEmpty()) {
             text.head(CERTIFICATES, "Unix time at which the certificate of a port expires.", "gauge");
             certificates.forEach((port, its) -> text.sample(
                     CERTIFICATES, Map.of("port", port), its.expires().getEpochSecond()));
         }
-        NamespaceRoom room = NamespaceRoom.of(cluster.dataBytesMax(tree));
+        NamespaceQuota room = NamespaceQuota.of(cluster.dataBytesMax(tree));
         writeNamespaces(text, tree, request.visitor(), room);
         writeAccounts(text, loop.dependencies().ledger().accounts());
         loop.locks()
@@ -206,10 +208,11 @@ public final class HealthRoutes {
                 .write(text, loop.locks().deadlocks());
         request.answer(WorkerPool.MONITORING
                 .run(request.context().vertx(), () -> text + meters().text())
-                .map(all -> new Reply(200, Map.of("Content-Type", MetricText.CONTENT_TYPE), Buffer.buffer(all))));
+                .map(all -> new ApiResponse(
+                        200, Map.of("Content-Type", PrometheusTextWriter.CONTENT_TYPE), Buffer.buffer(all))));
     }
 
-    private static void writeAccounts(MetricText text, List<MemoryAccount> accounts) {
+    private static void writeAccounts(PrometheusTextWriter text, List<MemoryAccount> accounts) {
         text.head(
                 ACCOUNT_BYTES, "Memory that clients use on this server in addition to the data, by account.", "gauge");
         accounts.forEach(each -> text.sample(ACCOUNT_BYTES, Map.of("account", each.name()), each.used()));
@@ -223,10 +226,11 @@ public final class HealthRoutes {
     }
 
     /** Of those that take most memory, if there are very many. */
-    private static void writeNamespaces(MetricText text, DataTree tree, Visitor visitor, NamespaceRoom room) {
+    private static void writeNamespaces(
+            PrometheusTextWriter text, DataTree tree, AuthenticatedCaller visitor, NamespaceQuota room) {
         SortedMap<String, NamespaceUse> uses = new TreeMap<>();
         tree.namespaceUses().entrySet().stream()
-                .filter(entry -> entry.getValue().nodes() > 0 && visitor.seesSomeOf(Target.namespace(entry.getKey())))
+                .filter(entry -> entry.getValue().nodes() > 0 && visitor.seesSomeOf(Resource.namespace(entry.getKey())))
                 .sorted(Comparator.comparingLong(entry -> -entry.getValue().memoryBytes()))
                 .limit(NAMESPACES_MAX)
                 .forEach(entry -> uses.put(entry.getKey(), entry.getValue()));
@@ -239,7 +243,7 @@ public final class HealthRoutes {
                 "Fraction of the default memory limit used by a namespace that has no explicit limit.",
                 "gauge");
         for (String name : uses.keySet()) {
-            if (!NamespaceRoom.hasExplicitLimit(tree, name)) {
+            if (!NamespaceQuota.hasExplicitLimit(tree, name)) {
                 text.sample(MEMORY, namespaceLabels(name), room.used(tree, name));
             }
         }
@@ -251,12 +255,12 @@ public final class HealthRoutes {
     }
 
     /** Created on first use, because that is slow. */
-    private ServerMeters meters() {
+    private EngineMeterBinder meters() {
         lock.lock();
         try {
-            ServerMeters made = meters;
+            EngineMeterBinder made = meters;
             if (made == null) {
-                made = new ServerMeters(loop.engine());
+                made = new EngineMeterBinder(loop.engine());
                 meters = made;
             }
             return made;
@@ -266,11 +270,11 @@ public final class HealthRoutes {
     }
 
     private void live(ApiRequest request) {
-        request.answer(Reply.ok(new JsonObject().put("live", true)));
+        request.answer(ApiResponse.ok(new JsonObject().put("live", true)));
     }
 
     /** What a person should look at. A restart of this server would not help. */
-    static JsonArray attention(HttpLoop loop, EngineStatus status) {
+    static JsonArray attention(HttpLoopContext loop, EngineStatus status) {
         ClusterView cluster = loop.cluster();
         DataTree tree = loop.view().tree();
         Set<String> attention = new LinkedHashSet<>();
@@ -286,7 +290,7 @@ public final class HealthRoutes {
                                 .attention(tree, cluster.membership().of(tree)))
                 .filter(Objects::nonNull)
                 .forEach(attention::add);
-        attention.addAll(NamespaceRoom.of(cluster.dataBytesMax(tree)).attention(tree));
+        attention.addAll(NamespaceQuota.of(cluster.dataBytesMax(tree)).attention(tree));
         attention.addAll(loop.dependencies().ledger().attention());
         attention.addAll(unconnected(loop));
         attention.addAll(behind(loop, status));
@@ -294,7 +298,7 @@ public final class HealthRoutes {
         for (Deadlock deadlock : loop.locks().deadlocks().now()) {
             attention.add(deadlock.summary());
         }
-        for (PortTls port : loop.dependencies().certificates(loop.config()).values()) {
+        for (ServerTls port : loop.dependencies().certificates(loop.config()).values()) {
             Stream.ofNullable(port.attention()).forEach(attention::add); // ports may share one
         }
         attention.addAll(loop.dependencies().attention().now());
@@ -315,7 +319,7 @@ public final class HealthRoutes {
     }
 
     /** A process that stands still keeps its links for a while. */
-    private static List<String> behind(HttpLoop loop, EngineStatus status) {
+    private static List<String> behind(HttpLoopContext loop, EngineStatus status) {
         Map<Integer, Lag> lags = loop.cluster().status().lags(status);
         return lags == null
                 ? List.of()
@@ -326,7 +330,7 @@ public final class HealthRoutes {
                         .toList();
     }
 
-    private static List<String> unconnected(HttpLoop loop) {
+    private static List<String> unconnected(HttpLoopContext loop) {
         ClusterView cluster = loop.cluster();
         Set<Integer> connected = cluster.status().all().keySet();
         return cluster.membership().of(loop.view().tree()).ids().stream()
@@ -340,7 +344,7 @@ public final class HealthRoutes {
         loop.latest();
         ServerState state = loop.view().state();
         JsonObject json = new JsonObject().put("ready", state.serving());
-        if (request.query("verbose") != null && request.visitor().may(Verb.READ, Target.ENSEMBLE)) {
+        if (request.query("verbose") != null && request.visitor().may(Action.READ, Resource.ENSEMBLE)) {
             EngineStatus status = loop.engine().status();
             json.put("readOnly", status.disk().low())
                     .put("diskFreeBytes", status.disk().freeBytes())
@@ -352,7 +356,7 @@ public final class HealthRoutes {
                     .put("lastDivergence", status.past().lastDivergence())
                     .put("attention", attention(loop, status));
         }
-        request.answer(new Reply(state.serving() ? 200 : 503, Map.of(), json));
+        request.answer(new ApiResponse(state.serving() ? 200 : 503, Map.of(), json));
     }
 
     /** Links for a browser. */
@@ -360,7 +364,7 @@ public final class HealthRoutes {
         String links = AdminCommands.names().stream()
                 .map(name -> "<a href=\"" + COMMANDS + "/" + name + "\">" + name + "</a>\n<br/>\n")
                 .collect(Collectors.joining());
-        request.answer(new Reply(200, Map.of("Content-Type", "text/html; charset=utf-8"), Buffer.buffer(links)));
+        request.answer(new ApiResponse(200, Map.of("Content-Type", "text/html; charset=utf-8"), Buffer.buffer(links)));
     }
 
     /**
@@ -369,17 +373,17 @@ public final class HealthRoutes {
     private void runCommand(ApiRequest request) {
         String site = request.header("Sec-Fetch-Site");
         if ("cross-site".equals(site) || "same-site".equals(site)) {
-            throw Problem.forbidden(
+            throw ProblemException.forbidden(
                     "cross-site requests cannot run admin commands; open this URL directly, or use curl");
         }
         if (WITH_PATHS.contains(request.command())) {
-            ALL_PATHS.forEach(target -> request.require(Verb.READ, target));
+            ALL_PATHS.forEach(target -> request.require(Action.READ, target));
         }
         loop.latest();
         request.answer(AdminCommands.run(
                         request.command(),
                         request.query(AdminCommands.TRACE_MASK),
                         loop.dependencies().report().apply(loop.view()))
-                .map(Reply::ok));
+                .map(ApiResponse::ok));
     }
 }

@@ -4,21 +4,21 @@ import static io.vertx.core.http.HttpMethod.DELETE;
 import static io.vertx.core.http.HttpMethod.POST;
 import static io.vertx.core.http.HttpMethod.PUT;
 
-import io.latchkey.server.audit.AuditLog;
+import io.latchkey.server.audit.AuditEventRecorder;
+import io.latchkey.server.http.support.ApiJson;
 import io.latchkey.server.http.support.ApiRequest;
+import io.latchkey.server.http.support.ApiResponse;
 import io.latchkey.server.http.support.BodyFields;
-import io.latchkey.server.http.support.Content;
 import io.latchkey.server.http.support.Endpoint;
 import io.latchkey.server.http.support.EntityTag;
-import io.latchkey.server.http.support.HttpLoop;
-import io.latchkey.server.http.support.Json;
-import io.latchkey.server.http.support.Need;
-import io.latchkey.server.http.support.Problem;
-import io.latchkey.server.http.support.Reply;
+import io.latchkey.server.http.support.HttpLoopContext;
+import io.latchkey.server.http.support.ProblemException;
+import io.latchkey.server.http.support.RequestBodyType;
+import io.latchkey.server.http.support.RequiredPermission;
+import io.latchkey.server.membership.MemberSpec;
 import io.latchkey.server.membership.MembershipChange;
-import io.latchkey.server.membership.ServerEntry;
 import io.latchkey.server.peer.MemberAddress;
-import io.latchkey.server.security.authz.Verb;
+import io.latchkey.server.security.authz.Action;
 import io.latchkey.zab.codec.QuorumFormat;
 import io.latchkey.zab.core.Member;
 import io.latchkey.zab.core.QuorumConfig;
@@ -42,7 +42,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Shows and changes who belongs to the ensemble, and who leads it. */
-public record MemberRoutes(HttpLoop loop) {
+public record MemberRoutes(HttpLoopContext loop) {
     private static final String MEMBERS = "/api/v1/cluster/members";
     private static final String MEMBER = MEMBERS + "/{serverId}";
     private static final String LEADER = "/api/v1/cluster/leader";
@@ -51,18 +51,18 @@ public record MemberRoutes(HttpLoop loop) {
 
     public List<Endpoint> endpoints() {
         return List.of(
-                Endpoint.read(MEMBERS, Need.ensemble(Verb.READ), this::list),
-                Endpoint.of(POST, MEMBERS, Need.ensemble(Verb.ADMINISTER), this::addAndRemove)
+                Endpoint.read(MEMBERS, RequiredPermission.ensemble(Action.READ), this::list),
+                Endpoint.of(POST, MEMBERS, RequiredPermission.ensemble(Action.ADMINISTER), this::addAndRemove)
                         .forAdministrators(),
-                Endpoint.of(PUT, MEMBERS, Need.ensemble(Verb.ADMINISTER), this::replaceAll)
-                        .taking(Content.JSON)
+                Endpoint.of(PUT, MEMBERS, RequiredPermission.ensemble(Action.ADMINISTER), this::replaceAll)
+                        .taking(RequestBodyType.JSON)
                         .forAdministrators(),
-                Endpoint.of(PUT, MEMBER, Need.ensemble(Verb.ADMINISTER), this::put)
-                        .taking(Content.JSON)
+                Endpoint.of(PUT, MEMBER, RequiredPermission.ensemble(Action.ADMINISTER), this::put)
+                        .taking(RequestBodyType.JSON)
                         .forAdministrators(),
-                Endpoint.of(DELETE, MEMBER, Need.ensemble(Verb.ADMINISTER), this::remove)
+                Endpoint.of(DELETE, MEMBER, RequiredPermission.ensemble(Action.ADMINISTER), this::remove)
                         .forAdministrators(),
-                Endpoint.of(POST, LEADER, Need.ensemble(Verb.ADMINISTER), this::transfer)
+                Endpoint.of(POST, LEADER, RequiredPermission.ensemble(Action.ADMINISTER), this::transfer)
                         .forAdministrators());
     }
 
@@ -70,41 +70,41 @@ public record MemberRoutes(HttpLoop loop) {
         loop.read(request, this::members);
     }
 
-    private Reply members(DataTree tree) {
+    private ApiResponse members(DataTree tree) {
         QuorumConfig config = loop.cluster().membership().of(tree);
         JsonObject json = new JsonObject()
                 .put("version", loop.cluster().membership().version(tree))
-                .put("zxid", Json.zxid(loop.cluster().membership().zxid(tree)))
+                .put("zxid", ApiJson.zxid(loop.cluster().membership().zxid(tree)))
                 .put("changing", config.isJoint())
                 .put(
                         "members",
                         ClusterRoutes.ServerList.of(
                                 loop.engine().status(), config, loop.cluster().status()));
-        return new Reply(
+        return new ApiResponse(
                 200, Map.of("ETag", EntityTag.of(loop.cluster().membership().version(tree))), json);
     }
 
     private void addAndRemove(ApiRequest request) {
         JsonObject body = request.json(Set.of("add", "remove"));
-        Map<Integer, ServerEntry> joining = servers(body, "add");
+        Map<Integer, MemberSpec> joining = servers(body, "add");
         Set<Integer> leaving = ids(body, "remove");
         if (joining.isEmpty() && leaving.isEmpty()) {
-            throw Problem.badRequest("the body must contain servers in \"add\" or server IDs in \"remove\"");
+            throw ProblemException.badRequest("the body must contain servers in \"add\" or server IDs in \"remove\"");
         }
         change(request, now -> MembershipChange.incremental(now, joining, leaving));
     }
 
     private void replaceAll(ApiRequest request) {
-        Map<Integer, ServerEntry> members = servers(request.json(Set.of("members")), "members");
+        Map<Integer, MemberSpec> members = servers(request.json(Set.of("members")), "members");
         if (members.isEmpty()) {
-            throw Problem.badRequest("\"members\" must list every server of the new configuration");
+            throw ProblemException.badRequest("\"members\" must list every server of the new configuration");
         }
         change(request, now -> MembershipChange.full(members));
     }
 
     private void put(ApiRequest request) {
         int id = request.serverId();
-        ServerEntry entry = entry(request.json());
+        MemberSpec entry = entry(request.json());
         change(request, now -> MembershipChange.incremental(now, Map.of(id, entry), Set.of()));
     }
 
@@ -112,7 +112,7 @@ public record MemberRoutes(HttpLoop loop) {
         int id = request.serverId();
         change(request, now -> {
             if (now.member(id) == null) {
-                throw Problem.notFound("server " + id + " is not a member; current members: " + now.ids());
+                throw ProblemException.notFound("server " + id + " is not a member; current members: " + now.ids());
             }
             return MembershipChange.incremental(now, Map.of(), Set.of(id));
         });
@@ -131,12 +131,12 @@ public record MemberRoutes(HttpLoop loop) {
         Request reconfigure = new Request.Reconfigure(
                 QuorumFormat.encode(next), loop.cluster().membership().zxid(tree));
         Caller by = request.visitor().caller();
-        Future<Reply> reply = loop.timed(loop.view().submit(new Submission(0, 0, by, null, reconfigure)))
+        Future<ApiResponse> reply = loop.timed(loop.view().submit(new Submission(0, 0, by, null, reconfigure)))
                 .compose(committed -> {
                     if (committed.result() instanceof Result.Failed failed) {
                         throw refused(failed, now, next);
                     }
-                    AuditLog.changedMembers(loop.view(), by, committed.tree());
+                    AuditEventRecorder.changedMembers(loop.view(), by, committed.tree());
                     return loop.awaited(() ->
                             loop.cluster().membership().settled(loop.view().tree()));
                 })
@@ -145,7 +145,7 @@ public record MemberRoutes(HttpLoop loop) {
     }
 
     private Future<?> audit(ApiRequest request, String result) {
-        return AuditLog.add(loop.view(), request.visitor().provenance(), "transfer", "leadership", result);
+        return AuditEventRecorder.add(loop.view(), request.visitor().provenance(), "transfer", "leadership", result);
     }
 
     private void expectVersion(ApiRequest request, DataTree tree) {
@@ -155,21 +155,21 @@ public record MemberRoutes(HttpLoop loop) {
         }
         int present = loop.cluster().membership().version(tree);
         if (!EntityTag.versions(match).contains(present)) {
-            throw Problem.preconditionFailed(
+            throw ProblemException.preconditionFailed(
                     "the membership version is " + present + ", but If-Match is " + match
                             + "; read the members again and retry",
                     present);
         }
     }
 
-    private Problem refused(Result.Failed failed, QuorumConfig now, QuorumConfig next) {
+    private ProblemException refused(Result.Failed failed, QuorumConfig now, QuorumConfig next) {
         return switch (failed.why()) {
             case BAD_VERSION ->
-                Problem.conflict("the membership was changed concurrently; read the members again and retry");
+                ProblemException.conflict("the membership was changed concurrently; read the members again and retry");
             case RECONFIG_IN_PROGRESS -> inProgress();
             case NEW_CONFIG_NO_QUORUM ->
-                Problem.membersNotReady(notReady(loop.engine().status(), now, next));
-            default -> Problem.conflict("the leader rejected the membership change: " + failed.why());
+                ProblemException.membersNotReady(notReady(loop.engine().status(), now, next));
+            default -> ProblemException.conflict("the leader rejected the membership change: " + failed.why());
         };
     }
 
@@ -195,8 +195,8 @@ public record MemberRoutes(HttpLoop loop) {
         return status.learners().stream().anyMatch(l -> l.serverId() == id && l.upToDate());
     }
 
-    private static Problem inProgress() {
-        return Problem.conflict("another membership change is in progress; retry shortly");
+    private static ProblemException inProgress() {
+        return ProblemException.conflict("another membership change is in progress; retry shortly");
     }
 
     /** Answers when another server leads and this one serves under it. */
@@ -214,7 +214,7 @@ public record MemberRoutes(HttpLoop loop) {
                 .compose(told -> loop.timed(loop.view().submit(Submission.ofServer(transfer))))
                 .compose(committed -> {
                     if (committed.result() instanceof Result.Failed) {
-                        throw Problem.conflict(whyNotLedBy(successor));
+                        throw ProblemException.conflict(whyNotLedBy(successor));
                     }
                     return loop.awaited(() -> handedOver(before));
                 })
@@ -245,24 +245,24 @@ public record MemberRoutes(HttpLoop loop) {
         return state.inBroadcast() && state.leader() != before;
     }
 
-    private Reply leader() {
+    private ApiResponse leader() {
         ServerState state = loop.view().state();
-        return Reply.ok(new JsonObject().put("leader", state.leader()).put("epoch", state.epoch()));
+        return ApiResponse.ok(new JsonObject().put("leader", state.leader()).put("epoch", state.epoch()));
     }
 
     /** None if the field is missing. */
-    private static Map<Integer, ServerEntry> servers(JsonObject json, String field) {
-        Map<Integer, ServerEntry> servers = new TreeMap<>();
+    private static Map<Integer, MemberSpec> servers(JsonObject json, String field) {
+        Map<Integer, MemberSpec> servers = new TreeMap<>();
         for (Object item : array(json, field)) {
             if (!(item instanceof JsonObject server)) {
-                throw Problem.badRequest(
+                throw ProblemException.badRequest(
                         "\"" + field + "\" must contain objects such as {\"serverId\": 4, \"address\": \"host:2888\"}");
             }
             int id = id(server.getValue("serverId"), "serverId");
             JsonObject rest = server.copy();
             rest.remove("serverId");
             if (servers.put(id, entry(rest)) != null) {
-                throw Problem.badRequest("duplicate server ID " + id);
+                throw ProblemException.badRequest("duplicate server ID " + id);
             }
         }
         return servers;
@@ -283,31 +283,32 @@ public record MemberRoutes(HttpLoop loop) {
         } else if (json.getValue(field) instanceof JsonArray array) {
             return array;
         }
-        throw Problem.badRequest("\"" + field + "\" must be an array");
+        throw ProblemException.badRequest("\"" + field + "\" must be an array");
     }
 
     /** One server without its id. */
-    private static ServerEntry entry(JsonObject json) {
+    private static MemberSpec entry(JsonObject json) {
         BodyFields.checkFields(json, MEMBER_FIELDS);
         boolean observer = observer(json.getValue("kind"));
         Object weight = json.getValue("weight", observer ? 0 : 1);
         if (!(json.getValue("address") instanceof String address)) {
-            throw Problem.badRequest("\"address\" must be the host:port on which the server accepts peer connections");
+            throw ProblemException.badRequest(
+                    "\"address\" must be the host:port on which the server accepts peer connections");
         }
         if (!(json.getValue("clients", "") instanceof String clients)) {
-            throw Problem.badRequest("\"clients\" must be [host:]port");
+            throw ProblemException.badRequest("\"clients\" must be [host:]port");
         }
         if (!(weight instanceof Integer number)) {
-            throw Problem.badRequest("\"weight\" must be an integer");
+            throw ProblemException.badRequest("\"weight\" must be an integer");
         }
         try {
             MemberAddress place = MemberAddress.parse(address);
-            return new ServerEntry(
+            return new MemberSpec(
                     clients.isEmpty() ? place : new MemberAddress(place.peers(), place.electionPort(), clients),
                     observer,
                     number);
         } catch (IllegalArgumentException e) {
-            throw Problem.badRequest("\"" + address + "\": " + e.getMessage());
+            throw ProblemException.badRequest("\"" + address + "\": " + e.getMessage());
         }
     }
 
@@ -318,7 +319,7 @@ public record MemberRoutes(HttpLoop loop) {
         if (kind.equals(Member.Kind.OBSERVER.name())) {
             return true;
         }
-        throw Problem.badRequest("\"kind\" must be VOTER or OBSERVER");
+        throw ProblemException.badRequest("\"kind\" must be VOTER or OBSERVER");
     }
 
     /** The server in {@code serverId} that should lead next; 0 if the present leader may choose. */
@@ -332,6 +333,6 @@ public record MemberRoutes(HttpLoop loop) {
         if (id instanceof Integer number && number >= 1 && number <= Member.ID_MAX) {
             return number;
         }
-        throw Problem.badRequest(what + " must be a number from 1 to " + Member.ID_MAX);
+        throw ProblemException.badRequest(what + " must be a number from 1 to " + Member.ID_MAX);
     }
 }

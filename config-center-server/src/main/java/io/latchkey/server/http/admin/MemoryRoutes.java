@@ -4,24 +4,24 @@ import static io.vertx.core.http.HttpMethod.GET;
 import static io.vertx.core.http.HttpMethod.POST;
 
 import io.latchkey.protocol.ZPath;
-import io.latchkey.server.audit.AuditLog;
+import io.latchkey.server.audit.AuditEventRecorder;
 import io.latchkey.server.common.MemoryAccount;
 import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.ConfigWriter;
 import io.latchkey.server.config.HistoryPurge;
 import io.latchkey.server.config.NamespaceMemory;
-import io.latchkey.server.config.NamespaceRoom;
+import io.latchkey.server.config.NamespaceQuota;
+import io.latchkey.server.http.support.ApiJson;
 import io.latchkey.server.http.support.ApiRequest;
+import io.latchkey.server.http.support.ApiResponse;
+import io.latchkey.server.http.support.AuthenticatedCaller;
 import io.latchkey.server.http.support.BodyFields;
 import io.latchkey.server.http.support.Endpoint;
-import io.latchkey.server.http.support.HttpLoop;
-import io.latchkey.server.http.support.Json;
-import io.latchkey.server.http.support.Need;
-import io.latchkey.server.http.support.Problem;
-import io.latchkey.server.http.support.Reply;
-import io.latchkey.server.http.support.Visitor;
-import io.latchkey.server.security.authz.Target;
-import io.latchkey.server.security.authz.Verb;
+import io.latchkey.server.http.support.HttpLoopContext;
+import io.latchkey.server.http.support.ProblemException;
+import io.latchkey.server.http.support.RequiredPermission;
+import io.latchkey.server.security.authz.Action;
+import io.latchkey.server.security.authz.Resource;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.NamespaceUse;
 import io.vertx.core.Future;
@@ -40,7 +40,7 @@ import java.util.PriorityQueue;
 import java.util.Set;
 
 /** Shows what uses the memory of a server, and frees the memory of deleted keys and old versions. */
-public record MemoryRoutes(HttpLoop loop) {
+public record MemoryRoutes(HttpLoopContext loop) {
     private static final String MEMORY = "/api/v1/memory";
     private static final Set<String> FREE_FIELDS = Set.of("namespace", "oldVersions", "dryRun");
 
@@ -49,36 +49,37 @@ public record MemoryRoutes(HttpLoop loop) {
 
     public List<Endpoint> endpoints() {
         return List.of(
-                Endpoint.of(GET, MEMORY, Need.ensemble(Verb.READ), this::show).asEssential(),
-                Endpoint.of(POST, MEMORY + "/free", Need.inside(Verb.ADMINISTER), this::free)
+                Endpoint.of(GET, MEMORY, RequiredPermission.ensemble(Action.READ), this::show)
+                        .asEssential(),
+                Endpoint.of(POST, MEMORY + "/free", RequiredPermission.inside(Action.ADMINISTER), this::free)
                         .forAdministrators()
                         .asEssential());
     }
 
     private void show(ApiRequest request) {
-        Visitor visitor = request.visitor();
+        AuthenticatedCaller visitor = request.visitor();
         loop.survey(request, tree -> {
             long limit = loop.cluster().dataBytesMax(tree);
             long inNamespaces = tree.namespaceUses().values().stream()
                     .mapToLong(NamespaceUse::memoryBytes)
                     .sum();
-            return Reply.ok(new JsonObject()
+            return ApiResponse.ok(new JsonObject()
                     .put("serverId", loop.engine().status().state().serverId())
                     .put("heapBytes", loop.cluster().status().room().budget().heapBytes())
                     .put("dataBytes", tree.memoryBytes())
                     .put("dataBytesMax", limit)
                     .put("namespaceBytes", inNamespaces)
                     .put("sessionScopedBytes", tree.sessionScopedBytes())
-                    .put("namespaces", namespaces(tree, visitor, NamespaceRoom.of(limit)))
+                    .put("namespaces", namespaces(tree, visitor, NamespaceQuota.of(limit)))
                     .put("znodes", znodes(tree, visitor))
-                    .put("accounts", Json.array(loop.dependencies().ledger().accounts(), MemoryRoutes::json)));
+                    .put("accounts", ApiJson.array(loop.dependencies().ledger().accounts(), MemoryRoutes::json)));
         });
     }
 
-    private static JsonArray namespaces(DataTree tree, Visitor visitor, NamespaceRoom room) {
+    private static JsonArray namespaces(DataTree tree, AuthenticatedCaller visitor, NamespaceQuota room) {
         JsonArray listed = new JsonArray();
         tree.namespaceUses().keySet().stream()
-                .filter(name -> visitor.seesSomeOf(Target.namespace(name)))
+                .filter(name -> visitor.seesSomeOf(Resource.namespace(name)))
                 .sorted(Comparator.comparingLong(
                                 (String name) -> -tree.namespaceUse(name).memoryBytes())
                         .thenComparing(Comparator.naturalOrder()))
@@ -99,7 +100,7 @@ public record MemoryRoutes(HttpLoop loop) {
     }
 
     /** The top-level znodes, without what is charged to namespaces. */
-    private static JsonArray znodes(DataTree tree, Visitor visitor) {
+    private static JsonArray znodes(DataTree tree, AuthenticatedCaller visitor) {
         record Use(String path, long bytes) {}
         long inNamespaces = tree.namespaceUses().values().stream()
                 .mapToLong(NamespaceUse::memoryBytes)
@@ -117,7 +118,7 @@ public record MemoryRoutes(HttpLoop loop) {
                 largest.remove();
             }
         }
-        return Json.array(
+        return ApiJson.array(
                 largest.stream().sorted(bySize.reversed()).toList(),
                 use -> new JsonObject().put("path", use.path()).put("bytes", use.bytes()));
     }
@@ -137,17 +138,17 @@ public record MemoryRoutes(HttpLoop loop) {
         String namespace = all ? "" : BodyFields.text(body, "namespace");
         String problem = all ? null : ConfigKey.namespaceProblem(namespace);
         if (problem != null) {
-            throw Problem.badName("'" + namespace + "' is not a valid namespace name: " + problem);
+            throw ProblemException.badName("'" + namespace + "' is not a valid namespace name: " + problem);
         }
         boolean oldVersions = BodyFields.isTrue(body, "oldVersions");
         boolean dryRun = BodyFields.isTrue(body, "dryRun");
-        request.require(Verb.ADMINISTER, Target.namespace(namespace));
+        request.require(Action.ADMINISTER, Resource.namespace(namespace));
         loop.serving();
         Vertx vertx = request.context().vertx();
         request.answer(loop.timed(loop.view().sync())
                 .compose(tree -> {
                     if (!all && !tree.namespaceUses().containsKey(namespace)) {
-                        throw Problem.notFound("nothing is stored for namespace '" + namespace + "'");
+                        throw ProblemException.notFound("nothing is stored for namespace '" + namespace + "'");
                     }
                     Collection<String> names = all ? tree.namespaceUses().keySet() : List.of(namespace);
                     return vertx.executeBlocking(() -> Purgeable.of(tree, names, oldVersions), false);
@@ -156,7 +157,7 @@ public record MemoryRoutes(HttpLoop loop) {
                         ? Future.succeededFuture(found)
                         : purge(request.visitor(), all ? "all namespaces" : "config:" + namespace, found, oldVersions)
                                 .map(found))
-                .map(found -> Reply.ok(new JsonObject()
+                .map(found -> ApiResponse.ok(new JsonObject()
                         .put("dryRun", dryRun)
                         .put("freedBytes", found.deletedBytes() + (oldVersions ? found.oldVersionBytes() : 0))
                         .put("deletedBytes", found.deletedBytes())
@@ -185,19 +186,20 @@ public record MemoryRoutes(HttpLoop loop) {
         }
     }
 
-    private Future<Void> purge(Visitor visitor, String target, Purgeable found, boolean oldVersions) {
+    private Future<Void> purge(AuthenticatedCaller visitor, String target, Purgeable found, boolean oldVersions) {
         String action = oldVersions ? "purge history" : "purge deleted keys";
         Promise<Void> done = Promise.promise();
         Deque<String> remaining = new ArrayDeque<>(found.namespaces());
-        AuditLog.add(loop.view(), visitor.provenance(), action, target, "begun")
+        AuditEventRecorder.add(loop.view(), visitor.provenance(), action, target, "begun")
                 .onSuccess(recorded -> purgeNext(visitor, remaining, oldVersions, done))
                 .onFailure(done::fail);
         return done.future()
-                .onSuccess(purged -> AuditLog.add(loop.view(), visitor.provenance(), action, target, "done"));
+                .onSuccess(purged -> AuditEventRecorder.add(loop.view(), visitor.provenance(), action, target, "done"));
     }
 
     /** Runs one transaction at a time, so that other writes are not delayed. */
-    private void purgeNext(Visitor visitor, Deque<String> remaining, boolean oldVersions, Promise<Void> done) {
+    private void purgeNext(
+            AuthenticatedCaller visitor, Deque<String> remaining, boolean oldVersions, Promise<Void> done) {
         String namespace = remaining.peek();
         if (namespace == null) {
             done.complete();

@@ -7,23 +7,23 @@ import io.latchkey.server.audit.AuditTrail;
 import io.latchkey.server.common.WorkerPool;
 import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.Release;
-import io.latchkey.server.config.Releases;
+import io.latchkey.server.config.ReleaseStore;
+import io.latchkey.server.http.support.ApiJson;
 import io.latchkey.server.http.support.ApiRequest;
+import io.latchkey.server.http.support.ApiResponse;
+import io.latchkey.server.http.support.AuthenticatedCaller;
 import io.latchkey.server.http.support.Endpoint;
-import io.latchkey.server.http.support.HttpLoop;
-import io.latchkey.server.http.support.Json;
-import io.latchkey.server.http.support.Need;
-import io.latchkey.server.http.support.Reply;
-import io.latchkey.server.http.support.Visitor;
+import io.latchkey.server.http.support.HttpLoopContext;
+import io.latchkey.server.http.support.RequiredPermission;
 import io.latchkey.server.lock.ForcedReleases;
 import io.latchkey.server.lock.ForcedReleases.ForcedRelease;
-import io.latchkey.server.lock.LockInspection;
+import io.latchkey.server.lock.LockInspector;
 import io.latchkey.server.monitoring.ClusterEvents;
 import io.latchkey.server.monitoring.ClusterEvents.ClusterEvent;
-import io.latchkey.server.monitoring.ClusterPast;
-import io.latchkey.server.monitoring.ClusterPast.ClusterFigures;
-import io.latchkey.server.security.authz.Target;
-import io.latchkey.server.security.authz.Verb;
+import io.latchkey.server.monitoring.ClusterHistory;
+import io.latchkey.server.monitoring.ClusterHistory.ClusterFigures;
+import io.latchkey.server.security.authz.Action;
+import io.latchkey.server.security.authz.Resource;
 import io.latchkey.zab.tree.DataTree;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -45,22 +45,22 @@ public final class TimelineRoutes {
     private static final String TIME = "timeMs";
     private static final String A_TIME = "a Unix time in milliseconds";
 
-    private final HttpLoop loop;
-    private final ClusterPast past;
+    private final HttpLoopContext loop;
+    private final ClusterHistory past;
 
-    public TimelineRoutes(HttpLoop loop) {
+    public TimelineRoutes(HttpLoopContext loop) {
         this.loop = loop;
         this.past = loop.dependencies().past();
     }
 
     public List<Endpoint> endpoints() {
         return List.of(
-                Endpoint.read("/api/v1/cluster/timeline", Need.SIGNED_IN, this::timeline, "limit"),
-                Endpoint.of(GET, "/api/v1/cluster/figures", Need.ensemble(Verb.READ), this::figures),
+                Endpoint.read("/api/v1/cluster/timeline", RequiredPermission.SIGNED_IN, this::timeline, "limit"),
+                Endpoint.of(GET, "/api/v1/cluster/figures", RequiredPermission.ensemble(Action.READ), this::figures),
                 Endpoint.of(
                                 GET,
                                 "/api/v1/access/audit",
-                                Need.ensemble(Verb.ADMINISTER),
+                                RequiredPermission.ensemble(Action.ADMINISTER),
                                 this::audit,
                                 "since",
                                 "until",
@@ -74,11 +74,11 @@ public final class TimelineRoutes {
 
     private void timeline(ApiRequest request) {
         int limit = request.query("limit", EVENTS, 1, EVENTS_MAX);
-        Visitor visitor = request.visitor();
+        AuthenticatedCaller visitor = request.visitor();
         loop.survey(request, tree -> {
             List<JsonObject> events = new ArrayList<>();
             JsonObject answer = new JsonObject();
-            if (visitor.may(Verb.READ, Target.ENSEMBLE)) {
+            if (visitor.may(Action.READ, Resource.ENSEMBLE)) {
                 List<ClusterEvents.Told> servers = past.events().newest();
                 servers.stream().limit(limit).forEach(told -> events.add(json(told)));
                 if (!servers.isEmpty()) {
@@ -89,20 +89,21 @@ public final class TimelineRoutes {
             }
             ForcedReleases.newest(tree, limit).stream()
                     .filter(done -> visitor.may(
-                            Verb.READ, Target.path(done.what().order().path())))
+                            Action.READ, Resource.path(done.what().order().path())))
                     .forEach(done -> events.add(json(done)));
             new ConfigTree(tree)
                     .namespaces().stream()
-                            .filter(name -> visitor.seesSomeOf(Target.namespace(name)))
+                            .filter(name -> visitor.seesSomeOf(Resource.namespace(name)))
                             .sorted(Comparator.comparingLong((String name) ->
-                                            Releases.of(tree, name).newestMs())
+                                            ReleaseStore.of(tree, name).newestMs())
                                     .reversed())
                             .limit(limit)
                             .flatMap(name -> releases(visitor, tree, name, limit))
                             .forEach(events::add);
             events.sort(Comparator.comparingLong((JsonObject event) -> event.getLong(TIME))
                     .reversed());
-            return Reply.ok(answer.put("events", new JsonArray(events.subList(0, Math.min(limit, events.size())))));
+            return ApiResponse.ok(answer.put(
+                    "events", new JsonArray(events.subList(0, Math.min(limit, events.size())))));
         });
     }
 
@@ -121,16 +122,17 @@ public final class TimelineRoutes {
                 .put(TIME, done.timeMs())
                 .put("kind", "lock")
                 .put("path", what.order().path())
-                .put("name", LockInspection.name(what.order().path()))
-                .put("session", Json.session(what.session()))
+                .put("name", LockInspector.name(what.order().path()))
+                .put("session", ApiJson.session(what.session()))
                 .put("owner", what.owner())
                 .put("author", what.order().author())
                 .put("reason", what.order().reason());
     }
 
     /** With the names of a few keys that the visitor may read; a release without any is left out. */
-    private static Stream<JsonObject> releases(Visitor visitor, DataTree tree, String namespace, int limit) {
-        Releases releases = Releases.of(tree, namespace);
+    private static Stream<JsonObject> releases(
+            AuthenticatedCaller visitor, DataTree tree, String namespace, int limit) {
+        ReleaseStore releases = ReleaseStore.of(tree, namespace);
         return releases
                 .before(
                         releases.newest() + 1,
@@ -151,7 +153,7 @@ public final class TimelineRoutes {
                 });
     }
 
-    private static List<String> readable(Visitor visitor, String namespace, Release release) {
+    private static List<String> readable(AuthenticatedCaller visitor, String namespace, Release release) {
         return release.items().stream()
                 .map(Release.Item::key)
                 .filter(key -> visitor.readsKey(namespace, key))
@@ -161,12 +163,12 @@ public final class TimelineRoutes {
     private void figures(ApiRequest request) {
         ClusterFigures figures = past.figures();
         List<ClusterFigures.Sample> samples = figures.samples();
-        request.answer(Reply.ok(new JsonObject()
+        request.answer(ApiResponse.ok(new JsonObject()
                 .put("toMs", figures.toMs())
                 .put("stepMs", ClusterFigures.STEP_MS)
-                .put("commits", Json.array(samples, ClusterFigures.Sample::commits))
-                .put("sessions", Json.array(samples, ClusterFigures.Sample::sessions))
-                .put("waiting", Json.array(samples, ClusterFigures.Sample::waiting))));
+                .put("commits", ApiJson.array(samples, ClusterFigures.Sample::commits))
+                .put("sessions", ApiJson.array(samples, ClusterFigures.Sample::sessions))
+                .put("waiting", ApiJson.array(samples, ClusterFigures.Sample::waiting))));
     }
 
     private void audit(ApiRequest request) {
@@ -178,7 +180,7 @@ public final class TimelineRoutes {
         String target = request.query("target");
         String key = request.query(ApiRequest.KEY);
         loop.survey(request, WorkerPool.AUDIT, tree -> {
-            JsonArray records = Json.array(
+            JsonArray records = ApiJson.array(
                     AuditTrail.newest(
                             tree,
                             record -> record.timeMs() >= sinceMs
@@ -190,28 +192,28 @@ public final class TimelineRoutes {
                                     && known(request.visitor(), record) != null,
                             limit),
                     record -> shown(request.visitor(), record));
-            return Reply.ok(new JsonObject().put("records", records));
+            return ApiResponse.ok(new JsonObject().put("records", records));
         });
     }
 
     /** Rules of roles have names of keys in them. */
-    private static JsonObject shown(Visitor visitor, AuditRecord record) {
-        boolean names =
-                record.target().startsWith("role ") && !visitor.may(Verb.READ, new Target(Target.Kind.CONFIG, ""));
+    private static JsonObject shown(AuthenticatedCaller visitor, AuditRecord record) {
+        boolean names = record.target().startsWith("role ")
+                && !visitor.may(Action.READ, new Resource(Resource.Kind.CONFIG, ""));
         JsonObject json = Objects.requireNonNull(known(visitor, record)).json();
         return names ? json.put("detail", "") : json;
     }
 
     /** What somebody may know of a record that names namespaces or keys; null for nothing. */
-    private static @Nullable AuditRecord known(Visitor visitor, AuditRecord record) {
+    private static @Nullable AuditRecord known(AuthenticatedCaller visitor, AuditRecord record) {
         String name = record.configuration();
         if (name == null) {
             return record;
         } else if (name.endsWith("/")) {
-            return record.forWhoKnows(key -> visitor.may(Verb.READ, new Target(Target.Kind.CONFIG, key)));
+            return record.forWhoKnows(key -> visitor.may(Action.READ, new Resource(Resource.Kind.CONFIG, key)));
         }
-        Target about = new Target(Target.Kind.CONFIG, name);
-        boolean known = name.contains("/") ? visitor.may(Verb.READ, about) : visitor.seesSomeOf(about);
+        Resource about = new Resource(Resource.Kind.CONFIG, name);
+        boolean known = name.contains("/") ? visitor.may(Action.READ, about) : visitor.seesSomeOf(about);
         return known ? record : null;
     }
 }

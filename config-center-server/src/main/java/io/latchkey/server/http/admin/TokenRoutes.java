@@ -5,25 +5,25 @@ import static io.vertx.core.http.HttpMethod.GET;
 import static io.vertx.core.http.HttpMethod.POST;
 
 import io.latchkey.server.http.support.ApiRequest;
+import io.latchkey.server.http.support.ApiResponse;
 import io.latchkey.server.http.support.ApolloKey;
+import io.latchkey.server.http.support.AuthenticatedCaller;
 import io.latchkey.server.http.support.BodyFields;
 import io.latchkey.server.http.support.Endpoint;
-import io.latchkey.server.http.support.HttpLoop;
-import io.latchkey.server.http.support.Need;
-import io.latchkey.server.http.support.Problem;
-import io.latchkey.server.http.support.Reply;
-import io.latchkey.server.http.support.Visitor;
-import io.latchkey.server.security.account.AccessRefusal;
-import io.latchkey.server.security.account.TokenLives;
-import io.latchkey.server.security.account.TokenUses.TokenCensus;
-import io.latchkey.server.security.authz.AccessRights;
+import io.latchkey.server.http.support.HttpLoopContext;
+import io.latchkey.server.http.support.ProblemException;
+import io.latchkey.server.http.support.RequiredPermission;
+import io.latchkey.server.security.account.AccessChangeException;
+import io.latchkey.server.security.account.TokenLifetimePolicy;
+import io.latchkey.server.security.account.TokenUsageTracker.TokenCensus;
+import io.latchkey.server.security.authz.AccessPolicy;
+import io.latchkey.server.security.authz.Action;
+import io.latchkey.server.security.authz.Authentication;
 import io.latchkey.server.security.authz.Identity;
-import io.latchkey.server.security.authz.Proof;
-import io.latchkey.server.security.authz.Target;
+import io.latchkey.server.security.authz.Resource;
 import io.latchkey.server.security.authz.Token;
-import io.latchkey.server.security.authz.TokenText;
+import io.latchkey.server.security.authz.TokenFormat;
 import io.latchkey.server.security.authz.User;
-import io.latchkey.server.security.authz.Verb;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -34,7 +34,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Tokens of applications. Users make tokens of their own; administrators see and revoke all tokens. */
-public record TokenRoutes(HttpLoop loop) {
+public record TokenRoutes(HttpLoopContext loop) {
     private static final String TOKENS = "/api/v1/access/tokens";
     private static final String APOLLO = "apollo";
     private static final String UNUSED_DAYS = "unusedDays";
@@ -44,24 +44,31 @@ public record TokenRoutes(HttpLoop loop) {
 
     public List<Endpoint> endpoints() {
         return List.of(
-                Endpoint.of(GET, TOKENS, Need.SIGNED_IN, this::list, TokenLife.NEVER, UNUSED_DAYS, MAKER_GONE),
-                Endpoint.of(POST, TOKENS, Need.inside(Verb.ADMINISTER), this::make),
-                Endpoint.of(DELETE, TOKENS + "/{token}", Need.inside(Verb.ADMINISTER), this::revoke));
+                Endpoint.of(
+                        GET,
+                        TOKENS,
+                        RequiredPermission.SIGNED_IN,
+                        this::list,
+                        TokenLife.NEVER,
+                        UNUSED_DAYS,
+                        MAKER_GONE),
+                Endpoint.of(POST, TOKENS, RequiredPermission.inside(Action.ADMINISTER), this::make),
+                Endpoint.of(DELETE, TOKENS + "/{token}", RequiredPermission.inside(Action.ADMINISTER), this::revoke));
     }
 
-    private static boolean administers(Visitor visitor) {
-        return visitor.may(Verb.ADMINISTER, Target.ENSEMBLE);
+    private static boolean administers(AuthenticatedCaller visitor) {
+        return visitor.may(Action.ADMINISTER, Resource.ENSEMBLE);
     }
 
     /** If the query names reasons to look at a token, those alone that have one of them. */
     private void list(ApiRequest request) {
-        Visitor visitor = request.visitor();
+        AuthenticatedCaller visitor = request.visitor();
         boolean neverExpires = request.isTrue(TokenLife.NEVER);
         boolean makerGone = request.isTrue(MAKER_GONE);
-        int unusedDays = request.query(UNUSED_DAYS, 0, 1, TokenLives.DAYS_MAX);
+        int unusedDays = request.query(UNUSED_DAYS, 0, 1, TokenLifetimePolicy.DAYS_MAX);
         boolean all = !neverExpires && !makerGone && unusedDays == 0;
         loop.read(request, tree -> {
-            AccessRights rights = loop.rights(tree);
+            AccessPolicy rights = loop.rights(tree);
             TokenCensus census = new TokenCensus(tree, rights, loop.wallClockMs());
             JsonArray tokens = new JsonArray();
             rights.tokens().stream()
@@ -77,7 +84,7 @@ public record TokenRoutes(HttpLoop loop) {
                             .put("lastUsedMs", found.state().lastUsedMs())
                             .put(UNUSED_DAYS, found.state().unusedDays())
                             .put(MAKER_GONE, found.state().makerGone())));
-            return Reply.ok(new JsonObject().put("tokens", tokens));
+            return ApiResponse.ok(new JsonObject().put("tokens", tokens));
         });
     }
 
@@ -101,32 +108,32 @@ public record TokenRoutes(HttpLoop loop) {
         JsonObject body = request.json(FIELDS);
         String name = BodyFields.text(body, "name");
         if (!User.isName(name)) {
-            throw Problem.badName("invalid token name '" + name + "': " + User.NAME);
+            throw ProblemException.badName("invalid token name '" + name + "': " + User.NAME);
         }
-        Visitor visitor = request.visitor();
+        AuthenticatedCaller visitor = request.visitor();
         boolean personal = BodyFields.isTrue(body, "personal");
         if (personal && visitor.who().kind() != Identity.Kind.USER) {
-            throw Problem.conflict("a personal access token can be created only by a signed-in user");
+            throw ProblemException.conflict("a personal access token can be created only by a signed-in user");
         }
         ApolloKey apollo = BodyFields.isTrue(body, APOLLO) ? apolloKey(personal) : null;
         List<String> roles = personal ? List.of() : BodyFields.texts(body, "roles");
-        TokenLives lives = loop.config().tokenLives();
+        TokenLifetimePolicy lives = loop.config().tokenLives();
         TokenLife life = TokenLife.wished(body, lives, personal);
         if (visitor.who().kind() == Identity.Kind.ANYBODY) {
-            throw Problem.conflict(
+            throw ProblemException.conflict(
                     "access tokens require at least one user; run 'latchkey users add NAME --role admin' first");
         }
         loop.serving();
-        TokenText text = TokenText.make(loop.passwords().random());
+        TokenFormat text = TokenFormat.make(loop.passwords().random());
         String source = source(visitor, personal);
         long nowMs = loop.wallClockMs();
         request.answer(loop.changeAccess(request, change -> {
-                    Grants.require(visitor, change.rights(), roles);
+                    PrivilegeEscalationGuard.require(visitor, change.rights(), roles);
                     change.put(new Token(
                             text.id(),
                             name,
                             personal ? visitor.who().name() : "",
-                            apollo == null ? TokenText.hash(text.text()) : ApolloKey.MARK,
+                            apollo == null ? TokenFormat.hash(text.text()) : ApolloKey.MARK,
                             roles,
                             visitor.who().toString(),
                             source,
@@ -135,9 +142,9 @@ public record TokenRoutes(HttpLoop loop) {
                             false));
                 })
                 .map(tree -> {
-                    AccessRights rights = loop.rights(tree);
+                    AccessPolicy rights = loop.rights(tree);
                     Token made = Objects.requireNonNull(rights.token(text.id()));
-                    return new Reply(
+                    return new ApiResponse(
                             201,
                             Map.of(),
                             json(made, lives.endMs(made, rights))
@@ -150,7 +157,7 @@ public record TokenRoutes(HttpLoop loop) {
     private ApolloKey apolloKey(boolean personal) {
         ApolloKey key = loop.config().clientsOf().apolloKey();
         if (key == null || personal) {
-            throw Problem.conflict(
+            throw ProblemException.conflict(
                     personal
                             ? "an Apollo access key cannot be a personal token; create it as an application token"
                             : "Apollo access keys are not enabled; set http.apolloKeyFile to the same key on all servers and"
@@ -163,16 +170,16 @@ public record TokenRoutes(HttpLoop loop) {
      * The token with which the new one ends. What a user makes for applications goes on when he logs out, though he
      * came by a token of his own.
      */
-    private static String source(Visitor visitor, boolean personal) {
+    private static String source(AuthenticatedCaller visitor, boolean personal) {
         boolean ends = personal || visitor.who().kind() == Identity.Kind.TOKEN;
-        return ends && visitor.proof().means() == Proof.Means.TOKEN
+        return ends && visitor.proof().means() == Authentication.Means.TOKEN
                 ? visitor.proof().detail()
                 : "";
     }
 
     private void revoke(ApiRequest request) {
         String id = request.part("token");
-        Visitor visitor = request.visitor();
+        AuthenticatedCaller visitor = request.visitor();
         request.answer(loop.changeAccess(request, change -> {
                     boolean own = visitor.who().equals(Identity.token(id))
                             || change.rights().tokens().stream()
@@ -180,12 +187,12 @@ public record TokenRoutes(HttpLoop loop) {
                                             && token.madeBy()
                                                     .equals(visitor.who().toString()));
                     if (!own && !administers(visitor)) {
-                        throw AccessRefusal.conflict(
+                        throw AccessChangeException.conflict(
                                 "an access token can be revoked only by its holder, its creator or an administrator");
                     }
                     change.removeToken(id);
                 })
-                .map(tree -> Reply.noContent()));
+                .map(tree -> ApiResponse.noContent()));
     }
 
     /**
@@ -199,7 +206,7 @@ public record TokenRoutes(HttpLoop loop) {
         static final String NEVER = "neverExpires";
 
         private static final long ENDLESS = Long.MAX_VALUE;
-        private static final long MAX_MS = TimeUnit.DAYS.toMillis(TokenLives.DAYS_MAX);
+        private static final long MAX_MS = TimeUnit.DAYS.toMillis(TokenLifetimePolicy.DAYS_MAX);
         /** A wish that is so little too long is cut, since time passes between question and answer. */
         private static final long CUT_MS = TimeUnit.MINUTES.toMillis(1);
 
@@ -208,22 +215,22 @@ public record TokenRoutes(HttpLoop loop) {
          *
          * @param personal whether the token is for its maker: then a life that is too long is cut, since
          *     {@code latchkey login} asks for the same everywhere
-         * @throws Problem if nobody can have such a token here
+         * @throws ProblemException if nobody can have such a token here
          */
-        static TokenLife wished(JsonObject body, TokenLives lives, boolean personal) {
+        static TokenLife wished(JsonObject body, TokenLifetimePolicy lives, boolean personal) {
             long ms = body.getValue(FIELD, 0) instanceof Number life ? life.longValue() : -1;
             boolean never = BodyFields.isTrue(body, NEVER);
             if (ms < 0 || ms > MAX_MS) {
-                throw Problem.badRequest("\"" + FIELD + "\" must be a duration of at most " + MAX_MS
+                throw ProblemException.badRequest("\"" + FIELD + "\" must be a duration of at most " + MAX_MS
                         + " ms; omit it to use the default lifetime");
             } else if (never && ms != 0) {
-                throw Problem.badRequest("\"" + FIELD + "\" and \"" + NEVER + "\" are mutually exclusive");
+                throw ProblemException.badRequest("\"" + FIELD + "\" and \"" + NEVER + "\" are mutually exclusive");
             }
             long wishedMs = never ? ENDLESS : ms;
             if (personal || wishedMs <= lives.longestMs()) {
                 return new TokenLife(Math.min(wishedMs, lives.longestMs()));
             }
-            throw Problem.conflict("the token lifetime must not exceed " + lives.daysMax()
+            throw ProblemException.conflict("the token lifetime must not exceed " + lives.daysMax()
                     + " days (http.tokenDaysMax); request a shorter lifetime, or omit it to use the default");
         }
 
@@ -231,27 +238,27 @@ public record TokenRoutes(HttpLoop loop) {
          * When the new token expires, since 1970; 0 if it does not.
          *
          * @param source id of the token with which the new one ends; empty if there is none
-         * @throws Problem if that is too long
+         * @throws ProblemException if that is too long
          */
-        long untilMs(AccessRights rights, TokenLives lives, String source, long nowMs) {
+        long untilMs(AccessPolicy rights, TokenLifetimePolicy lives, String source, long nowMs) {
             Token own = limiting(rights, source);
             long wishedEndMs = ms == ENDLESS ? ENDLESS : nowMs + (ms == 0 ? lives.usualMs() : ms);
             if (own == null || wishedEndMs <= own.expiresMs()) {
                 return ms == ENDLESS ? 0 : wishedEndMs;
             } else if (ms != 0 && ms != ENDLESS && wishedEndMs > own.expiresMs() + CUT_MS) {
-                throw Problem.outlivesMaker(Math.max(1, own.expiresMs() - nowMs));
+                throw ProblemException.outlivesMaker(Math.max(1, own.expiresMs() - nowMs));
             }
             return own.expiresMs();
         }
 
         /** Whether a token could not live longer, since the one with which it ends does so then. */
-        static boolean isLimited(AccessRights rights, Token made) {
+        static boolean isLimited(AccessPolicy rights, Token made) {
             Token own = limiting(rights, made.source());
             return own != null && own.expiresMs() == made.expiresMs();
         }
 
         /** Null if it does not expire. */
-        private static @Nullable Token limiting(AccessRights rights, String source) {
+        private static @Nullable Token limiting(AccessPolicy rights, String source) {
             Token own = rights.token(source);
             return own == null || own.expiresMs() == 0 ? null : own;
         }

@@ -7,23 +7,23 @@ import static io.vertx.core.http.HttpMethod.PUT;
 
 import io.latchkey.protocol.ErrorCode;
 import io.latchkey.protocol.ZPath;
+import io.latchkey.server.http.support.ApiJson;
 import io.latchkey.server.http.support.ApiRequest;
+import io.latchkey.server.http.support.ApiResponse;
+import io.latchkey.server.http.support.AuthenticatedCaller;
 import io.latchkey.server.http.support.BodyFields;
-import io.latchkey.server.http.support.Content;
 import io.latchkey.server.http.support.Endpoint;
-import io.latchkey.server.http.support.HttpLoop;
-import io.latchkey.server.http.support.Json;
-import io.latchkey.server.http.support.Need;
-import io.latchkey.server.http.support.Problem;
-import io.latchkey.server.http.support.Reply;
-import io.latchkey.server.http.support.Visitor;
-import io.latchkey.server.security.authz.AccessTree;
-import io.latchkey.server.security.authz.ClientRights;
+import io.latchkey.server.http.support.HttpLoopContext;
+import io.latchkey.server.http.support.ProblemException;
+import io.latchkey.server.http.support.RequestBodyType;
+import io.latchkey.server.http.support.RequiredPermission;
+import io.latchkey.server.security.authz.AccessStore;
+import io.latchkey.server.security.authz.Action;
+import io.latchkey.server.security.authz.ClientPortAuthorizer;
+import io.latchkey.server.security.authz.NodeVisibilityFilter;
 import io.latchkey.server.security.authz.ReadScope;
 import io.latchkey.server.security.authz.ReadScope.Sight;
-import io.latchkey.server.security.authz.SeenNodes;
-import io.latchkey.server.security.authz.Target;
-import io.latchkey.server.security.authz.Verb;
+import io.latchkey.server.security.authz.Resource;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.Caller;
 import io.latchkey.zab.tree.CreateMode;
@@ -41,7 +41,7 @@ import java.util.Objects;
 import java.util.Set;
 
 /** Znodes as ZooKeeper's clients see them. What a client may not do at the client port is refused here too. */
-public record TreeRoutes(HttpLoop loop) {
+public record TreeRoutes(HttpLoopContext loop) {
     private static final String TREE = "/api/v1/tree";
     private static final String PATH = "path";
     private static final String VERSION = "version";
@@ -59,14 +59,14 @@ public record TreeRoutes(HttpLoop loop) {
 
     public List<Endpoint> endpoints() {
         return List.of(
-                Endpoint.read(TREE, Need.SIGNED_IN, this::get, PATH),
-                Endpoint.of(GET, TREE + "/watches", Need.ensemble(Verb.READ), this::watches, PATH),
-                Endpoint.of(PUT, TREE, Need.inside(Verb.WRITE), this::write, PATH, VERSION)
-                        .taking(Content.VALUE)
+                Endpoint.read(TREE, RequiredPermission.SIGNED_IN, this::get, PATH),
+                Endpoint.of(GET, TREE + "/watches", RequiredPermission.ensemble(Action.READ), this::watches, PATH),
+                Endpoint.of(PUT, TREE, RequiredPermission.inside(Action.WRITE), this::write, PATH, VERSION)
+                        .taking(RequestBodyType.VALUE)
                         .forAdministrators(),
-                Endpoint.of(DELETE, TREE, Need.inside(Verb.WRITE), this::delete, PATH, VERSION, ALL)
+                Endpoint.of(DELETE, TREE, RequiredPermission.inside(Action.WRITE), this::delete, PATH, VERSION, ALL)
                         .forAdministrators(),
-                Endpoint.of(POST, TREE + "/copy", Need.inside(Verb.WRITE), this::copy)
+                Endpoint.of(POST, TREE + "/copy", RequiredPermission.inside(Action.WRITE), this::copy)
                         .forAdministrators());
     }
 
@@ -79,23 +79,23 @@ public record TreeRoutes(HttpLoop loop) {
         String problem = ZPath.problem(path);
         // the server's own paths may be longer than a client's
         if (problem != null && path.length() <= ZPath.LENGTH_MAX) {
-            throw Problem.badName("invalid path '" + path + "': " + problem);
+            throw ProblemException.badName("invalid path '" + path + "': " + problem);
         }
-        if (AccessTree.isSecret(path)) {
-            throw Problem.notAllowed("the subtree " + AccessTree.ROOT + " is internal; use /api/v1/access");
+        if (AccessStore.isSecret(path)) {
+            throw ProblemException.notAllowed("the subtree " + AccessStore.ROOT + " is internal; use /api/v1/access");
         }
         return path;
     }
 
     private void get(ApiRequest request) {
         String path = path(request);
-        Visitor visitor = request.visitor();
+        AuthenticatedCaller visitor = request.visitor();
         ReadScope scope = visitor.rights().readBy(visitor.who());
-        loop.noteRead(loop.latest(), Target.path(path), scope.of(path) != Sight.NOTHING, visitor);
+        loop.noteRead(loop.latest(), Resource.path(path), scope.of(path) != Sight.NOTHING, visitor);
         if (scope.of(path) == Sight.NOTHING) {
-            request.require(Verb.READ, Target.path(path)); // tells what is missing
+            request.require(Action.READ, Resource.path(path)); // tells what is missing
         }
-        loop.survey(request, tree -> Reply.ok(json(scope, path, there(tree, path))));
+        loop.survey(request, tree -> ApiResponse.ok(json(scope, path, there(tree, path))));
     }
 
     /** Who watches a znode at this server; nobody for those who may not read it. */
@@ -108,11 +108,11 @@ public record TreeRoutes(HttpLoop loop) {
                     JsonArray sessions = new JsonArray();
                     list.watching().stream()
                             .filter(one -> seen && one.paths().contains(path))
-                            .map(one -> Json.session(one.sessionId()))
+                            .map(one -> ApiJson.session(one.sessionId()))
                             .distinct()
                             .sorted()
                             .forEach(sessions::add);
-                    return Reply.ok(new JsonObject()
+                    return ApiResponse.ok(new JsonObject()
                             .put("path", path)
                             .put("complete", list.left() == 0)
                             .put("sessions", sessions));
@@ -122,14 +122,14 @@ public record TreeRoutes(HttpLoop loop) {
     private static ZNode there(DataTree tree, String path) {
         ZNode node = tree.node(path);
         if (node == null) {
-            throw Problem.notFound("znode '" + path + "' not found");
+            throw ProblemException.notFound("znode '" + path + "' not found");
         }
         return node;
     }
 
     private static JsonObject json(ReadScope scope, String path, ZNode node) {
         JsonArray children = new JsonArray();
-        SeenNodes.childNames(scope, path, node).stream()
+        NodeVisibilityFilter.childNames(scope, path, node).stream()
                 .sorted()
                 .limit(CHILDREN_MAX)
                 .forEach(children::add);
@@ -137,13 +137,13 @@ public record TreeRoutes(HttpLoop loop) {
                 .put(PATH, path)
                 .put("kind", node.kind().name())
                 .put("children", children)
-                .put("stat", Json.stat(SeenNodes.stat(scope, path, node)));
+                .put("stat", ApiJson.stat(NodeVisibilityFilter.stat(scope, path, node)));
         boolean whole = scope.of(path) == Sight.ALL;
         if (whole) {
-            json.put("acl", Json.array(node.acl(), TreeRoutes::json))
+            json.put("acl", ApiJson.array(node.acl(), TreeRoutes::json))
                     .put("below", below(path, node).size());
         }
-        return Json.putBytes(json, "data", whole ? node.data() : null);
+        return ApiJson.putBytes(json, "data", whole ? node.data() : null);
     }
 
     /** A password's hash is no answer. */
@@ -187,10 +187,10 @@ public record TreeRoutes(HttpLoop loop) {
     /** What is to be changed; nobody means the root by saying nothing. */
     private static String changed(ApiRequest request) {
         if (request.query(PATH) == null) {
-            throw Problem.badRequest("query parameter path is required, for example path=/app");
+            throw ProblemException.badRequest("query parameter path is required, for example path=/app");
         }
         String path = path(request);
-        request.require(Verb.WRITE, Target.path(path));
+        request.require(Action.WRITE, Resource.path(path));
         return path;
     }
 
@@ -204,7 +204,7 @@ public record TreeRoutes(HttpLoop loop) {
                 version < 0
                         ? new Request.Create(path, data, Acl.OPEN, CreateMode.PERSISTENT)
                         : new Request.SetData(path, data, version),
-                Reply.noContent());
+                ApiResponse.noContent());
     }
 
     private void delete(ApiRequest request) {
@@ -215,23 +215,23 @@ public record TreeRoutes(HttpLoop loop) {
         if ("true".equals(request.query(ALL))) {
             List<String> below = below(path, there(loop.view().tree(), path));
             if (below.size() >= BELOW_MAX) {
-                throw Problem.conflict(
+                throw ProblemException.conflict(
                         "'" + path + "' has more than " + BELOW_MAX + " descendants; delete them in several requests");
             }
             below.forEach(one -> steps.add(new Request.Delete(one, Request.ANY_VERSION)));
         }
         steps.add(new Request.Delete(path, version));
-        submit(request, path, steps.size() == 1 ? steps.get(0) : new Request.Multi(steps), Reply.noContent());
+        submit(request, path, steps.size() == 1 ? steps.get(0) : new Request.Multi(steps), ApiResponse.noContent());
     }
 
     /** An untrusted caller with the visitor's identity, so that ACLs apply and system znodes stay protected. */
-    static Caller client(Visitor visitor) {
+    static Caller client(AuthenticatedCaller visitor) {
         Caller nobody = new Caller(List.of(new Id("ip", visitor.address())), false);
         return visitor.provenance()
-                .addOrigin(visitor.isSignedIn() ? ClientRights.signedIn(nobody, visitor.who()) : nobody);
+                .addOrigin(visitor.isSignedIn() ? ClientPortAuthorizer.signedIn(nobody, visitor.who()) : nobody);
     }
 
-    private void submit(ApiRequest request, String path, Request change, Reply done) {
+    private void submit(ApiRequest request, String path, Request change, ApiResponse done) {
         loop.serving();
         request.answer(loop.submit(new Submission(0, 0, client(request.visitor()), request.note(0), change))
                 .map(committed -> {
@@ -243,17 +243,18 @@ public record TreeRoutes(HttpLoop loop) {
                 }));
     }
 
-    private static Problem problem(ErrorCode error, String path) {
+    private static ProblemException problem(ErrorCode error, String path) {
         return switch (error) {
-            case NO_NODE -> Problem.notFound("znode '" + path + "' or its parent does not exist");
-            case NODE_EXISTS -> Problem.conflict("znode '" + path + "' already exists");
+            case NO_NODE -> ProblemException.notFound("znode '" + path + "' or its parent does not exist");
+            case NODE_EXISTS -> ProblemException.conflict("znode '" + path + "' already exists");
             case NOT_EMPTY ->
-                Problem.conflict("znode '" + path + "' has children; add all=true to delete it recursively");
+                ProblemException.conflict("znode '" + path + "' has children; add all=true to delete it recursively");
             case BAD_VERSION ->
-                Problem.conflict("znode '" + path + "' was modified concurrently; read it again and retry");
+                ProblemException.conflict("znode '" + path + "' was modified concurrently; read it again and retry");
             case NO_AUTH ->
-                Problem.notAllowed("permission denied: znode '" + path + "' is protected by its ACL or by the server");
-            default -> Problem.conflict("cannot modify znode '" + path + "': " + error);
+                ProblemException.notAllowed(
+                        "permission denied: znode '" + path + "' is protected by its ACL or by the server");
+            default -> ProblemException.conflict("cannot modify znode '" + path + "': " + error);
         };
     }
 
@@ -262,22 +263,22 @@ public record TreeRoutes(HttpLoop loop) {
         JsonObject body = BodyFields.of(request, Set.of(FROM, TO));
         String from = checked(BodyFields.text(body, FROM));
         String to = checked(BodyFields.text(body, TO));
-        request.require(Verb.WRITE, Target.path(to));
+        request.require(Action.WRITE, Resource.path(to));
         if (to.equals(from) || to.startsWith(from.equals(ZPath.ROOT) ? from : from + "/")) {
-            throw Problem.badRequest(
+            throw ProblemException.badRequest(
                     "cannot copy '" + from + "' into its own subtree '" + to + "'; choose another destination");
         }
         loop.serving();
         ReadScope scope = request.visitor().rights().readBy(request.visitor().who());
         ZNode node = loop.view().tree().node(from);
-        loop.noteRead(loop.view().tree(), Target.path(from), scope.of(from) == Sight.ALL, request.visitor());
+        loop.noteRead(loop.view().tree(), Resource.path(from), scope.of(from) == Sight.ALL, request.visitor());
         if (node == null || scope.of(from) != Sight.ALL) {
-            throw Problem.notFound("znode '" + from + "' does not exist, or you lack read permission on it");
+            throw ProblemException.notFound("znode '" + from + "' does not exist, or you lack read permission on it");
         }
         Copy copy = new Copy(scope);
         copy.add(from, node, to);
         JsonObject answer = new JsonObject().put("copied", copy.steps.size());
-        submit(request, to, new Request.Multi(copy.steps), Reply.ok(answer));
+        submit(request, to, new Request.Multi(copy.steps), ApiResponse.ok(answer));
     }
 
     /** The steps that make a copy, each node before those below it. */
@@ -295,14 +296,14 @@ public record TreeRoutes(HttpLoop loop) {
                 return; // it belongs to a session
             }
             if (scope.of(from) != Sight.ALL) {
-                throw Problem.notAllowed(
+                throw ProblemException.notAllowed(
                         "permission denied: copying '" + from + "' requires read permission on the whole subtree");
             }
             byte[] data = node.data();
             bytes += BYTES_OF_ZNODE + 2L * to.length() + (data == null ? 0 : 2L * data.length);
             // before their names are listed, which for very many would hold up the loop
             if (bytes + (long) node.childCount() * BYTES_OF_ZNODE > COPY_BYTES_MAX) {
-                throw Problem.tooLarge("the subtree is too large to copy to '" + to
+                throw ProblemException.tooLarge("the subtree is too large to copy to '" + to
                         + "' in one request; copy its children separately");
             }
             CreateMode mode = node.kind() == NodeKind.CONTAINER ? CreateMode.CONTAINER : CreateMode.PERSISTENT;

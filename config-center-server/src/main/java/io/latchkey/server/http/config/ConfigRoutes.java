@@ -4,35 +4,35 @@ import static io.vertx.core.http.HttpMethod.DELETE;
 import static io.vertx.core.http.HttpMethod.POST;
 import static io.vertx.core.http.HttpMethod.PUT;
 
-import io.latchkey.server.config.Belongings;
 import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.ConfigWrite;
 import io.latchkey.server.config.ConfigWriter;
-import io.latchkey.server.config.Drafts;
-import io.latchkey.server.config.Edit;
+import io.latchkey.server.config.DraftStore;
 import io.latchkey.server.config.KeyChange;
 import io.latchkey.server.config.KeyIndex;
+import io.latchkey.server.config.KeyWrite;
+import io.latchkey.server.config.NamespaceMetadataWrite;
 import io.latchkey.server.config.NamespaceSettings;
-import io.latchkey.server.config.Past;
-import io.latchkey.server.config.Past.Moment;
+import io.latchkey.server.config.PointInTimeView;
+import io.latchkey.server.config.PointInTimeView.Moment;
 import io.latchkey.server.config.Revision;
-import io.latchkey.server.delivery.GrayReleases;
+import io.latchkey.server.delivery.GrayReleaseStore;
+import io.latchkey.server.http.support.ApiJson;
 import io.latchkey.server.http.support.ApiRequest;
+import io.latchkey.server.http.support.ApiResponse;
+import io.latchkey.server.http.support.AuthenticatedCaller;
 import io.latchkey.server.http.support.BodyFields;
-import io.latchkey.server.http.support.Content;
 import io.latchkey.server.http.support.Endpoint;
 import io.latchkey.server.http.support.EntityTag;
-import io.latchkey.server.http.support.HttpLoop;
-import io.latchkey.server.http.support.Json;
-import io.latchkey.server.http.support.Need;
-import io.latchkey.server.http.support.Problem;
-import io.latchkey.server.http.support.Reply;
-import io.latchkey.server.http.support.Visitor;
-import io.latchkey.server.security.authz.Target;
-import io.latchkey.server.security.authz.Verb;
+import io.latchkey.server.http.support.HttpLoopContext;
+import io.latchkey.server.http.support.ProblemException;
+import io.latchkey.server.http.support.RequestBodyType;
+import io.latchkey.server.http.support.RequiredPermission;
+import io.latchkey.server.security.authz.Action;
+import io.latchkey.server.security.authz.Resource;
 import io.latchkey.zab.tree.DataTree;
-import io.latchkey.zab.tree.NewBeginning;
+import io.latchkey.zab.tree.RestoreMarker;
 import io.latchkey.zab.tree.Submission.Note;
 import io.latchkey.zab.tree.ZNode;
 import io.vertx.core.Future;
@@ -44,7 +44,7 @@ import java.util.Map;
 import java.util.Objects;
 
 /** Namespaces, keys and their history. */
-public record ConfigRoutes(HttpLoop loop) {
+public record ConfigRoutes(HttpLoopContext loop) {
     /** Whether settings, drafts and gray releases go or come back with the namespace. */
     private static final String WITH_SETTINGS = "withSettings";
 
@@ -60,40 +60,72 @@ public record ConfigRoutes(HttpLoop loop) {
 
     public List<Endpoint> endpoints() {
         return List.of(
-                Endpoint.read(NAMESPACES, Need.SIGNED_IN, this::listNamespaces),
-                Endpoint.of(PUT, NAMESPACE, Need.namespace(Verb.ADMINISTER), this::createNamespace, WITH_SETTINGS),
+                Endpoint.read(NAMESPACES, RequiredPermission.SIGNED_IN, this::listNamespaces),
+                Endpoint.of(
+                        PUT,
+                        NAMESPACE,
+                        RequiredPermission.namespace(Action.ADMINISTER),
+                        this::createNamespace,
+                        WITH_SETTINGS),
                 Endpoint.of(
                         DELETE,
                         NAMESPACE,
-                        Need.namespace(Verb.ADMINISTER),
+                        RequiredPermission.namespace(Action.ADMINISTER),
                         this::deleteNamespace,
                         WITH_SETTINGS,
                         ReleaseBody.DRY_RUN),
-                Endpoint.read(NAMESPACE + "/keys", Need.someKeys(), this::listKeys, "limit", "after"),
-                Endpoint.read(NAMESPACE + "/keys/{key}", Need.key(Verb.READ), this::get, RAW, PastRoutes.AT),
-                Endpoint.of(PUT, NAMESPACE + "/keys/{key}", Need.key(Verb.WRITE), this::put)
-                        .taking(Content.VALUE),
-                Endpoint.of(DELETE, NAMESPACE + "/keys/{key}", Need.key(Verb.WRITE), this::delete),
-                Endpoint.read(NAMESPACE + "/history/{key}", Need.key(Verb.READ), this::history, VERSION),
-                Endpoint.of(POST, NAMESPACE + "/rollback/{key}", Need.key(Verb.WRITE), this::rollback),
+                Endpoint.read(NAMESPACE + "/keys", RequiredPermission.someKeys(), this::listKeys, "limit", "after"),
+                Endpoint.read(
+                        NAMESPACE + "/keys/{key}",
+                        RequiredPermission.key(Action.READ),
+                        this::get,
+                        RAW,
+                        PointInTimeRoutes.AT),
+                Endpoint.of(PUT, NAMESPACE + "/keys/{key}", RequiredPermission.key(Action.WRITE), this::put)
+                        .taking(RequestBodyType.VALUE),
+                Endpoint.of(DELETE, NAMESPACE + "/keys/{key}", RequiredPermission.key(Action.WRITE), this::delete),
+                Endpoint.read(
+                        NAMESPACE + "/history/{key}", RequiredPermission.key(Action.READ), this::history, VERSION),
+                Endpoint.of(POST, NAMESPACE + "/rollback/{key}", RequiredPermission.key(Action.WRITE), this::rollback),
                 // the same operations for clients that can't put a key into the path
-                Endpoint.read(NAMESPACE + "/value", Need.key(Verb.READ), this::get, RAW, PastRoutes.AT, ApiRequest.KEY),
-                Endpoint.of(PUT, NAMESPACE + "/value", Need.key(Verb.WRITE), this::put, ApiRequest.KEY)
-                        .taking(Content.VALUE),
-                Endpoint.of(DELETE, NAMESPACE + "/value", Need.key(Verb.WRITE), this::delete, ApiRequest.KEY),
-                Endpoint.read(NAMESPACE + "/history", Need.key(Verb.READ), this::history, VERSION, ApiRequest.KEY),
-                Endpoint.of(POST, NAMESPACE + "/rollback", Need.key(Verb.WRITE), this::rollback, ApiRequest.KEY),
-                Endpoint.read(NAMESPACE + "/deleted", Need.someKeys(), this::listDeleted, "limit"));
+                Endpoint.read(
+                        NAMESPACE + "/value",
+                        RequiredPermission.key(Action.READ),
+                        this::get,
+                        RAW,
+                        PointInTimeRoutes.AT,
+                        ApiRequest.KEY),
+                Endpoint.of(PUT, NAMESPACE + "/value", RequiredPermission.key(Action.WRITE), this::put, ApiRequest.KEY)
+                        .taking(RequestBodyType.VALUE),
+                Endpoint.of(
+                        DELETE,
+                        NAMESPACE + "/value",
+                        RequiredPermission.key(Action.WRITE),
+                        this::delete,
+                        ApiRequest.KEY),
+                Endpoint.read(
+                        NAMESPACE + "/history",
+                        RequiredPermission.key(Action.READ),
+                        this::history,
+                        VERSION,
+                        ApiRequest.KEY),
+                Endpoint.of(
+                        POST,
+                        NAMESPACE + "/rollback",
+                        RequiredPermission.key(Action.WRITE),
+                        this::rollback,
+                        ApiRequest.KEY),
+                Endpoint.read(NAMESPACE + "/deleted", RequiredPermission.someKeys(), this::listDeleted, "limit"));
     }
 
     private void listNamespaces(ApiRequest request) {
         loop.read(request, tree -> {
-            JsonArray names = Json.array(
+            JsonArray names = ApiJson.array(
                     new ConfigTree(tree)
                             .namespaces().stream()
-                                    .filter(name -> request.visitor().seesSomeOf(Target.namespace(name))),
+                                    .filter(name -> request.visitor().seesSomeOf(Resource.namespace(name))),
                     name -> described(tree, name));
-            return Reply.ok(new JsonObject().put("namespaces", names));
+            return ApiResponse.ok(new JsonObject().put("namespaces", names));
         });
     }
 
@@ -110,11 +142,11 @@ public record ConfigRoutes(HttpLoop loop) {
         String name = request.namespace();
         boolean mustBeNew = request.header("If-None-Match") != null;
         ConfigWrite write = withSettings(request)
-                ? new Belongings.BringBack(name, mustBeNew)
+                ? new NamespaceMetadataWrite.BringBack(name, mustBeNew)
                 : new ConfigWrite.CreateNamespace(name, mustBeNew);
-        new ConfigChanges(loop).answer(request, write, done -> {
+        new ConfigWriteService(loop).answer(request, write, done -> {
             boolean created = !done.before().hasNamespace(name);
-            return new Reply(created ? 201 : 200, Map.of(), new JsonObject().put("name", name));
+            return new ApiResponse(created ? 201 : 200, Map.of(), new JsonObject().put("name", name));
         });
     }
 
@@ -122,7 +154,7 @@ public record ConfigRoutes(HttpLoop loop) {
     private static boolean withSettings(ApiRequest request) {
         boolean wanted = request.isTrue(WITH_SETTINGS);
         if (wanted) {
-            request.require(Verb.WRITE, Target.namespace(request.namespace()));
+            request.require(Action.WRITE, Resource.namespace(request.namespace()));
         }
         return wanted;
     }
@@ -130,30 +162,30 @@ public record ConfigRoutes(HttpLoop loop) {
     private void deleteNamespace(ApiRequest request) {
         String name = request.namespace();
         boolean withSettings = withSettings(request);
-        Belongings.Remove removal = new Belongings.Remove(name);
+        NamespaceMetadataWrite.Remove removal = new NamespaceMetadataWrite.Remove(name);
         if (!request.isTrue(ReleaseBody.DRY_RUN)) {
             ConfigWrite write = withSettings ? removal : new ConfigWrite.DeleteNamespace(name);
             request.answer(deleteInBatches(request, write));
         } else if (withSettings) {
             loop.survey(request, tree -> {
                 removal.putAside(new ConfigTree(tree)); // or it is refused
-                return Reply.ok(new JsonObject()
+                return ApiResponse.ok(new JsonObject()
                         .put("name", name)
                         .put("replacesEarlier", removal.replacesEarlier(tree))
-                        .put("drafts", new Drafts(tree, name).count())
-                        .put("gray", GrayReleases.read(tree, name).size()));
+                        .put("drafts", new DraftStore(tree, name).count())
+                        .put("gray", GrayReleaseStore.read(tree, name).size()));
             });
         } else {
-            throw Problem.badRequest("dryRun requires " + WITH_SETTINGS + "=true");
+            throw ProblemException.badRequest("dryRun requires " + WITH_SETTINGS + "=true");
         }
     }
 
-    private Future<Reply> deleteInBatches(ApiRequest request, ConfigWrite deletion) {
-        return new ConfigChanges(loop)
+    private Future<ApiResponse> deleteInBatches(ApiRequest request, ConfigWrite deletion) {
+        return new ConfigWriteService(loop)
                 .perform(
                         request, deletion, request.note(0), done -> done.after().hasNamespace(request.namespace()))
                 .compose(remains ->
-                        remains ? deleteInBatches(request, deletion) : Future.succeededFuture(Reply.noContent()));
+                        remains ? deleteInBatches(request, deletion) : Future.succeededFuture(ApiResponse.noContent()));
     }
 
     private void listKeys(ApiRequest request) {
@@ -170,7 +202,7 @@ public record ConfigRoutes(HttpLoop loop) {
             JsonArray keys = new JsonArray();
             page.keys().forEach(key -> keys.add(summary(center, new ConfigKey(namespace, key))));
             JsonObject json = new JsonObject().put("keys", keys);
-            return Reply.ok(
+            return ApiResponse.ok(
                     page.more() ? json.put("next", page.keys().get(page.keys().size() - 1)) : json);
         });
     }
@@ -185,18 +217,18 @@ public record ConfigRoutes(HttpLoop loop) {
             if (deleted.isEmpty() && !center.hasNamespace(namespace)) {
                 throw noNamespace(namespace);
             }
-            JsonArray keys = Json.array(
+            JsonArray keys = ApiJson.array(
                     deleted.stream()
                             .filter(gone -> request.visitor().readsKey(gone.key()))
                             .limit(limit),
-                    gone -> Json.change(gone.key(), gone.revision()));
-            return Reply.ok(new JsonObject().put("keys", keys));
+                    gone -> ApiJson.change(gone.key(), gone.revision()));
+            return ApiResponse.ok(new JsonObject().put("keys", keys));
         });
     }
 
     /** The keys of one page that the visitor may read. */
-    private KeyIndex.Page page(Visitor visitor, String namespace, ZNode node, String after, int limit) {
-        if (visitor.may(Verb.READ, Target.namespace(namespace))) {
+    private KeyIndex.Page page(AuthenticatedCaller visitor, String namespace, ZNode node, String after, int limit) {
+        if (visitor.may(Action.READ, Resource.namespace(namespace))) {
             return loop.keys().page(node, after, limit);
         }
         List<String> keys = new ArrayList<>();
@@ -234,47 +266,49 @@ public record ConfigRoutes(HttpLoop loop) {
         ConfigKey key = request.key();
         String known = request.list("If-None-Match");
         boolean raw = request.wantsValueAlone(RAW);
-        Moment moment = PastRoutes.moment(loop, request);
+        Moment moment = PointInTimeRoutes.moment(loop, request);
         loop.read(request, tree -> {
             ConfigTree center = new ConfigTree(tree);
             ConfigTree.Entry entry = moment == null
                     ? center.get(key)
-                    : Past.of(center, key.namespace(), moment).get(key);
+                    : PointInTimeView.of(center, key.namespace(), moment).get(key);
             if (entry == null) {
                 throw (moment == null
                         ? noKey(center, key)
-                        : Problem.notFound("key '" + key.key() + "' did not exist in namespace '" + key.namespace()
-                                + "' at that time"));
+                        : ProblemException.notFound("key '" + key.key() + "' did not exist in namespace '"
+                                + key.namespace() + "' at that time"));
             }
             String tag = EntityTag.of(entry.newest().version());
             // of data that were replaced, the client may have another value with the same version
-            return EntityTag.known(known, tag) && !NewBeginning.isIn(tree)
-                    ? Reply.notModified(tag)
-                    : raw ? Reply.value(tag, entry.value()) : Reply.entry(tag, Json.entry(entry));
+            return EntityTag.known(known, tag) && !RestoreMarker.isIn(tree)
+                    ? ApiResponse.notModified(tag)
+                    : raw ? ApiResponse.value(tag, entry.value()) : ApiResponse.entry(tag, ApiJson.entry(entry));
         });
     }
 
     private void put(ApiRequest request) {
         ConfigKey key = request.key();
-        ConfigWrite write = new Edit(key, request.value(), request.condition());
-        request.answer(new ConfigChanges(loop).publish(request, write, request.note(0), done -> written(done, key)));
+        ConfigWrite write = new KeyWrite(key, request.value(), request.condition());
+        request.answer(
+                new ConfigWriteService(loop).publish(request, write, request.note(0), done -> written(done, key)));
     }
 
-    private static Reply written(ConfigWriter.Done done, ConfigKey key) {
+    private static ApiResponse written(ConfigWriter.Done done, ConfigKey key) {
         boolean created = done.before().get(key) == null;
         Revision revision = newest(done.after(), key);
         // the answer has no value, since the client that wrote it knows it
         Map<String, String> headers = Map.of("ETag", EntityTag.of(revision.version()));
         Revision before = done.before().newest(key);
         boolean changed = before == null || before.version() != revision.version();
-        return new Reply(
-                created ? 201 : 200, headers, Json.change(key, revision).put("changed", changed));
+        return new ApiResponse(
+                created ? 201 : 200, headers, ApiJson.change(key, revision).put("changed", changed));
     }
 
     private void delete(ApiRequest request) {
         ConfigKey key = request.key();
-        ConfigWrite write = new Edit(key, null, request.condition());
-        new ConfigChanges(loop).answer(request, write, done -> Reply.ok(Json.change(key, newest(done.after(), key))));
+        ConfigWrite write = new KeyWrite(key, null, request.condition());
+        new ConfigWriteService(loop)
+                .answer(request, write, done -> ApiResponse.ok(ApiJson.change(key, newest(done.after(), key))));
     }
 
     private static Revision newest(ConfigTree center, ConfigKey key) {
@@ -291,7 +325,7 @@ public record ConfigRoutes(HttpLoop loop) {
         int version = request.query(VERSION, 0, 1, Integer.MAX_VALUE);
         loop.read(request, tree -> {
             ConfigTree center = new ConfigTree(tree);
-            return Reply.ok(version == 0 ? revisions(center, key) : revision(center, key, version));
+            return ApiResponse.ok(version == 0 ? revisions(center, key) : revision(center, key, version));
         });
     }
 
@@ -303,31 +337,32 @@ public record ConfigRoutes(HttpLoop loop) {
         return new JsonObject()
                 .put("namespace", key.namespace())
                 .put("key", key.key())
-                .put("revisions", Json.array(revisions, revision -> Json.revision(revision)));
+                .put("revisions", ApiJson.array(revisions, revision -> ApiJson.revision(revision)));
     }
 
     private static JsonObject revision(ConfigTree center, ConfigKey key, int version) {
         KeyChange stored = center.revision(key, version);
         if (stored == null) {
-            throw Problem.notFound("version " + version + " of key '" + key.key()
+            throw ProblemException.notFound("version " + version + " of key '" + key.key()
                     + "' does not exist or is no longer retained; see the key's history for the available versions");
         }
-        return Json.putBytes(Json.change(key, stored.revision()), "value", stored.value());
+        return ApiJson.putBytes(ApiJson.change(key, stored.revision()), "value", stored.value());
     }
 
     private void rollback(ApiRequest request) {
         ConfigKey key = request.key();
         JsonObject body = request.json();
         if (!(body.getValue(VERSION) instanceof Integer version) || version < 1) {
-            throw Problem.badRequest("the body must specify the version to restore, for example {\"version\": 1}");
+            throw ProblemException.badRequest(
+                    "the body must specify the version to restore, for example {\"version\": 1}");
         }
         Note note = request.signed(
                 ApiRequest.note(BodyFields.text(body, "author", ""), BodyFields.text(body, "comment", ""), version));
         ConfigWrite write = new ConfigWrite.Rollback(key, version, request.condition());
-        new ConfigChanges(loop).answer(request, write, note, done -> written(done, key));
+        new ConfigWriteService(loop).answer(request, write, note, done -> written(done, key));
     }
 
-    /** @throws Problem if there is no such namespace */
+    /** @throws ProblemException if there is no such namespace */
     static ConfigTree center(DataTree tree, String namespace) {
         ConfigTree center = new ConfigTree(tree);
         if (!center.hasNamespace(namespace)) {
@@ -336,11 +371,11 @@ public record ConfigRoutes(HttpLoop loop) {
         return center;
     }
 
-    static Problem noNamespace(String namespace) {
-        return Problem.notFound("namespace '" + namespace + "' not found; publishing a key creates it");
+    static ProblemException noNamespace(String namespace) {
+        return ProblemException.notFound("namespace '" + namespace + "' not found; publishing a key creates it");
     }
 
-    private static Problem noKey(ConfigTree center, ConfigKey key) {
+    private static ProblemException noKey(ConfigTree center, ConfigKey key) {
         if (!center.hasNamespace(key.namespace())) {
             return noNamespace(key.namespace());
         }
@@ -349,6 +384,7 @@ public record ConfigRoutes(HttpLoop loop) {
                 ? ""
                 : "; it was deleted in version " + newest.version() + ", and a rollback to version "
                         + (newest.version() - 1) + " restores it";
-        return Problem.notFound("key '" + key.key() + "' not found in namespace '" + key.namespace() + "'" + before);
+        return ProblemException.notFound(
+                "key '" + key.key() + "' not found in namespace '" + key.namespace() + "'" + before);
     }
 }

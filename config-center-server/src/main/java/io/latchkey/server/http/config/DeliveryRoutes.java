@@ -1,12 +1,14 @@
 package io.latchkey.server.http.config;
 
-import io.latchkey.server.config.ChangeIndex;
 import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.KeyChange;
+import io.latchkey.server.config.KeyChangeIndex;
 import io.latchkey.server.config.Release;
-import io.latchkey.server.config.Releases;
+import io.latchkey.server.config.ReleaseStore;
 import io.latchkey.server.config.Revision;
+import io.latchkey.server.delivery.ConfigSubscriber;
+import io.latchkey.server.delivery.DeliveryAck;
 import io.latchkey.server.delivery.DeliveryReport;
 import io.latchkey.server.delivery.DeliveryReport.Change;
 import io.latchkey.server.delivery.DeliveryReport.GrayValues;
@@ -14,22 +16,20 @@ import io.latchkey.server.delivery.DeliveryReport.State;
 import io.latchkey.server.delivery.DeliveryReport.Wanted;
 import io.latchkey.server.delivery.DeliveryTable;
 import io.latchkey.server.delivery.DeliveryTable.Known;
-import io.latchkey.server.delivery.FollowingClient;
+import io.latchkey.server.delivery.GrayOverlay;
 import io.latchkey.server.delivery.GrayRelease;
-import io.latchkey.server.delivery.GrayReleases;
-import io.latchkey.server.delivery.Overlay;
-import io.latchkey.server.delivery.Receipt;
+import io.latchkey.server.delivery.GrayReleaseStore;
+import io.latchkey.server.http.support.ApiJson;
 import io.latchkey.server.http.support.ApiRequest;
+import io.latchkey.server.http.support.ApiResponse;
+import io.latchkey.server.http.support.AuthenticatedCaller;
 import io.latchkey.server.http.support.Endpoint;
-import io.latchkey.server.http.support.HttpLoop;
-import io.latchkey.server.http.support.Json;
-import io.latchkey.server.http.support.Need;
-import io.latchkey.server.http.support.Problem;
-import io.latchkey.server.http.support.Reply;
+import io.latchkey.server.http.support.HttpLoopContext;
+import io.latchkey.server.http.support.ProblemException;
 import io.latchkey.server.http.support.RequestLimiter;
-import io.latchkey.server.http.support.Visitor;
+import io.latchkey.server.http.support.RequiredPermission;
 import io.latchkey.server.monitoring.ServerStatus;
-import io.latchkey.server.security.authz.Target;
+import io.latchkey.server.security.authz.Resource;
 import io.latchkey.zab.tree.DataTree;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
@@ -52,17 +52,17 @@ public final class DeliveryRoutes {
     private static final int WAIT_MS_MAX = 60_000;
     private static final int LOOK_MS = 20;
 
-    private final HttpLoop loop;
-    private final ChangeIndex changes = new ChangeIndex();
+    private final HttpLoopContext loop;
+    private final KeyChangeIndex changes = new KeyChangeIndex();
     private final DeliveryTable deliveries;
     private final LongSupplier nanoClock;
 
-    public DeliveryRoutes(HttpLoop loop) {
+    public DeliveryRoutes(HttpLoopContext loop) {
         this(loop, System::nanoTime);
     }
 
     /** @param nanoClock as {@link System#nanoTime} */
-    DeliveryRoutes(HttpLoop loop, LongSupplier nanoClock) {
+    DeliveryRoutes(HttpLoopContext loop, LongSupplier nanoClock) {
         this.loop = loop;
         this.nanoClock = nanoClock;
         this.deliveries = loop.dependencies().deliveries();
@@ -71,8 +71,13 @@ public final class DeliveryRoutes {
     public List<Endpoint> endpoints() {
         return List.of(
                 Endpoint.read(
-                        ConfigRoutes.NAMESPACE + "/delivery", Need.someKeys(), this::delivery, ZXID, "known", "waitMs"),
-                Endpoint.read(ConfigRoutes.NAMESPACE + "/clients", Need.someKeys(), this::followers));
+                        ConfigRoutes.NAMESPACE + "/delivery",
+                        RequiredPermission.someKeys(),
+                        this::delivery,
+                        ZXID,
+                        "known",
+                        "waitMs"),
+                Endpoint.read(ConfigRoutes.NAMESPACE + "/clients", RequiredPermission.someKeys(), this::followers));
     }
 
     /** Answers at once, unless the sender knows all of this already and wants to wait for something new. */
@@ -109,7 +114,7 @@ public final class DeliveryRoutes {
             }
             List<KeyChange> changed = changes.changedBy(center, namespace, wanted);
             if (changed.isEmpty() && wanted != 0) {
-                throw Problem.notFound("zxid " + wanted + " is not a change to namespace '" + namespace
+                throw ProblemException.notFound("zxid " + wanted + " is not a change to namespace '" + namespace
                         + "', or all of its keys have been overwritten since");
             }
             List<KeyChange> readable = changed.stream()
@@ -121,7 +126,7 @@ public final class DeliveryRoutes {
                 String applied = name(State.APPLIED);
                 report.put(applied, report.getInteger(applied) + report.getInteger(name(State.UNCONFIRMED)));
             }
-            return Reply.ok(report);
+            return ApiResponse.ok(report);
         });
     }
 
@@ -139,20 +144,20 @@ public final class DeliveryRoutes {
         String namespace = request.namespace();
         loop.survey(request, tree -> {
             ConfigTree center = ConfigRoutes.center(tree, namespace);
-            Releases releases = Releases.of(tree, namespace);
+            ReleaseStore releases = ReleaseStore.of(tree, namespace);
             Asked asked = Asked.of(
                     loop,
                     tree,
                     namespace,
                     who -> lastChange(releases, who),
-                    key -> Overlay.published(center, new ConfigKey(namespace, key)));
+                    key -> GrayOverlay.published(center, new ConfigKey(namespace, key)));
             DeliveryReport report = DeliveryReport.of(deliveries.of(namespace), asked);
             JsonObject json = counts(new JsonObject().put("namespace", namespace), report);
-            return Reply.ok(json.put("clients", clients(loop, request.visitor(), namespace, report)));
+            return ApiResponse.ok(json.put("clients", clients(loop, request.visitor(), namespace, report)));
         });
     }
 
-    private static Change lastChange(Releases releases, FollowingClient who) {
+    private static Change lastChange(ReleaseStore releases, ConfigSubscriber who) {
         List<Release> last = releases.before(
                 releases.newest() + 1,
                 1,
@@ -162,7 +167,8 @@ public final class DeliveryRoutes {
                 : new Change(last.get(0).zxid(), last.get(0).timeMs());
     }
 
-    private JsonObject report(Visitor visitor, ConfigTree center, String namespace, List<KeyChange> changed) {
+    private JsonObject report(
+            AuthenticatedCaller visitor, ConfigTree center, String namespace, List<KeyChange> changed) {
         String known = revision(); // before the table is read, so that nothing is missed
         Map<String, KeyChange> byKey = new HashMap<>();
         changed.forEach(change -> byKey.put(change.key().key(), change));
@@ -179,7 +185,7 @@ public final class DeliveryRoutes {
                 who -> byKey.keySet().stream().anyMatch(who::follows) ? last : null,
                 byKey::get);
         DeliveryReport report = DeliveryReport.of(deliveries.of(namespace), asked);
-        JsonArray keys = Json.array(
+        JsonArray keys = ApiJson.array(
                 changed,
                 change -> new JsonObject()
                         .put("key", change.key().key())
@@ -188,7 +194,7 @@ public final class DeliveryRoutes {
         JsonObject json = new JsonObject()
                 .put("namespace", namespace)
                 .put("revision", known)
-                .put(ZXID, Json.zxid(zxid));
+                .put(ZXID, ApiJson.zxid(zxid));
         if (!changed.isEmpty()) {
             Revision revision = changed.get(0).revision();
             json.put("author", revision.author())
@@ -208,7 +214,7 @@ public final class DeliveryRoutes {
 
     /** What is asked of each client. */
     record Asked(
-            Function<FollowingClient, @Nullable Change> last,
+            Function<ConfigSubscriber, @Nullable Change> last,
             Function<String, @Nullable KeyChange> wanted,
             GrayValues grayValues,
             long grayZxid,
@@ -219,21 +225,21 @@ public final class DeliveryRoutes {
          * @param wanted   what is asked for of a key; null if it is not asked for
          */
         static Asked of(
-                HttpLoop loop,
+                HttpLoopContext loop,
                 DataTree tree,
                 String namespace,
-                Function<FollowingClient, @Nullable Change> last,
+                Function<ConfigSubscriber, @Nullable Change> last,
                 Function<String, @Nullable KeyChange> wanted) {
             return new Asked(
                     last,
                     wanted,
-                    new GrayValues(GrayReleases.read(tree, namespace), wanted),
-                    GrayReleases.changedAt(tree, namespace),
+                    new GrayValues(GrayReleaseStore.read(tree, namespace), wanted),
+                    GrayReleaseStore.changedAt(tree, namespace),
                     loop.cluster().status().all());
         }
 
         @Override
-        public @Nullable Change lastFor(FollowingClient who) {
+        public @Nullable Change lastFor(ConfigSubscriber who) {
             return last.apply(who);
         }
 
@@ -244,7 +250,7 @@ public final class DeliveryRoutes {
         }
 
         @Override
-        public Map<String, Integer> gray(FollowingClient who) {
+        public Map<String, Integer> gray(ConfigSubscriber who) {
             return grayValues.of(who);
         }
 
@@ -264,8 +270,9 @@ public final class DeliveryRoutes {
         return json;
     }
 
-    static JsonArray clients(HttpLoop loop, Visitor visitor, String namespace, DeliveryReport report) {
-        List<GrayRelease> gray = GrayReleases.read(loop.view().tree(), namespace).stream()
+    static JsonArray clients(
+            HttpLoopContext loop, AuthenticatedCaller visitor, String namespace, DeliveryReport report) {
+        List<GrayRelease> gray = GrayReleaseStore.read(loop.view().tree(), namespace).stream()
                 .filter(release -> release.items().stream()
                         .anyMatch(item -> visitor.readsKey(namespace, item.key().key())))
                 .toList();
@@ -277,21 +284,23 @@ public final class DeliveryRoutes {
         return clients;
     }
 
-    private static Target followed(FollowingClient who) {
-        return who.prefix().isEmpty() ? Target.namespace(who.namespace()) : Target.key(who.namespace(), who.prefix());
+    private static Resource followed(ConfigSubscriber who) {
+        return who.prefix().isEmpty()
+                ? Resource.namespace(who.namespace())
+                : Resource.key(who.namespace(), who.prefix());
     }
 
     /** The gray releases that count for a client, for one of its keys at least. */
-    private static JsonArray numbers(List<GrayRelease> gray, FollowingClient who) {
-        return Json.array(gray.stream().filter(release -> release.isFor(who)), release -> release.number());
+    private static JsonArray numbers(List<GrayRelease> gray, ConfigSubscriber who) {
+        return ApiJson.array(gray.stream().filter(release -> release.isFor(who)), release -> release.number());
     }
 
     static String name(State state) {
         return state.name().toLowerCase(Locale.ROOT);
     }
 
-    private static JsonArray refused(Visitor visitor, String namespace, List<Receipt.Refusal> all) {
-        return Json.array(
+    private static JsonArray refused(AuthenticatedCaller visitor, String namespace, List<DeliveryAck.Refusal> all) {
+        return ApiJson.array(
                 all.stream().filter(each -> visitor.readsKey(namespace, each.key())),
                 each -> new JsonObject()
                         .put("key", each.key())
@@ -299,9 +308,10 @@ public final class DeliveryRoutes {
                         .put("reason", each.reason()));
     }
 
-    private static JsonObject json(HttpLoop loop, Visitor visitor, String namespace, DeliveryReport.Client client) {
-        FollowingClient who = client.known().who();
-        Receipt receipt = client.known().receipt();
+    private static JsonObject json(
+            HttpLoopContext loop, AuthenticatedCaller visitor, String namespace, DeliveryReport.Client client) {
+        ConfigSubscriber who = client.known().who();
+        DeliveryAck receipt = client.known().receipt();
         JsonArray grayValues = new JsonArray();
         client.gray().forEach((key, release) -> {
             if (visitor.readsKey(namespace, key)) {
@@ -320,7 +330,7 @@ public final class DeliveryRoutes {
                 .put("prefix", who.prefix())
                 .put("state", name(client.state()))
                 .put("sinceMs", client.sinceMs())
-                .put(ZXID, Json.zxid(receipt.zxid()))
+                .put(ZXID, ApiJson.zxid(receipt.zxid()))
                 .put("refused", refused(visitor, namespace, client.refused()))
                 .put("others", refused(visitor, namespace, client.others()))
                 .put("unconfirmed", refused(visitor, namespace, client.unconfirmed()))

@@ -8,26 +8,26 @@ import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.ConfigWrite.Condition;
 import io.latchkey.server.config.Draft;
+import io.latchkey.server.config.DraftStore;
 import io.latchkey.server.config.DraftWrite;
 import io.latchkey.server.config.DraftWrite.Seen;
-import io.latchkey.server.config.Drafts;
 import io.latchkey.server.config.NamespaceSettings;
+import io.latchkey.server.http.support.ApiJson;
 import io.latchkey.server.http.support.ApiRequest;
+import io.latchkey.server.http.support.ApiResponse;
+import io.latchkey.server.http.support.AuthenticatedCaller;
 import io.latchkey.server.http.support.BodyFields;
-import io.latchkey.server.http.support.Content;
 import io.latchkey.server.http.support.Endpoint;
 import io.latchkey.server.http.support.EntityTag;
-import io.latchkey.server.http.support.HttpLoop;
-import io.latchkey.server.http.support.Json;
-import io.latchkey.server.http.support.Need;
-import io.latchkey.server.http.support.Problem;
-import io.latchkey.server.http.support.Reply;
-import io.latchkey.server.http.support.Visitor;
+import io.latchkey.server.http.support.HttpLoopContext;
+import io.latchkey.server.http.support.ProblemException;
+import io.latchkey.server.http.support.RequestBodyType;
+import io.latchkey.server.http.support.RequiredPermission;
 import io.latchkey.server.membership.Feature;
-import io.latchkey.server.security.authz.AccessRights;
+import io.latchkey.server.security.authz.AccessPolicy;
+import io.latchkey.server.security.authz.Action;
 import io.latchkey.server.security.authz.Identity;
-import io.latchkey.server.security.authz.Target;
-import io.latchkey.server.security.authz.Verb;
+import io.latchkey.server.security.authz.Resource;
 import io.latchkey.zab.tree.Submission.Note;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonArray;
@@ -39,7 +39,7 @@ import java.util.Objects;
 import java.util.Set;
 
 /** Values that are proposed beside those that are live. {@link ReleaseRoutes} publishes them. */
-public record DraftRoutes(HttpLoop loop) {
+public record DraftRoutes(HttpLoopContext loop) {
     private static final String DRAFTS = ConfigRoutes.NAMESPACE + "/drafts";
     private static final String DRAFT = DRAFTS + "/{key}";
     private static final String DELETION = "deletion";
@@ -51,14 +51,18 @@ public record DraftRoutes(HttpLoop loop) {
 
     public List<Endpoint> endpoints() {
         return List.of(
-                Endpoint.read(DRAFTS, Need.someKeys(), this::list),
-                Endpoint.read(DRAFT, Need.key(Verb.READ), this::get),
-                Endpoint.of(PUT, DRAFT, Need.key(Verb.WRITE), this::save, DELETION, BASE, FIRST)
-                        .taking(Content.VALUE),
-                Endpoint.of(DELETE, DRAFT, Need.key(Verb.WRITE), this::discard),
-                Endpoint.of(POST, ConfigRoutes.NAMESPACE + "/approvals", Need.someKeys(Verb.WRITE), this::approve),
-                Endpoint.of(PUT, EDITORS, Need.key(Verb.WRITE), this::open, WINDOW),
-                Endpoint.of(DELETE, EDITORS, Need.key(Verb.WRITE), this::close, WINDOW));
+                Endpoint.read(DRAFTS, RequiredPermission.someKeys(), this::list),
+                Endpoint.read(DRAFT, RequiredPermission.key(Action.READ), this::get),
+                Endpoint.of(PUT, DRAFT, RequiredPermission.key(Action.WRITE), this::save, DELETION, BASE, FIRST)
+                        .taking(RequestBodyType.VALUE),
+                Endpoint.of(DELETE, DRAFT, RequiredPermission.key(Action.WRITE), this::discard),
+                Endpoint.of(
+                        POST,
+                        ConfigRoutes.NAMESPACE + "/approvals",
+                        RequiredPermission.someKeys(Action.WRITE),
+                        this::approve),
+                Endpoint.of(PUT, EDITORS, RequiredPermission.key(Action.WRITE), this::open, WINDOW),
+                Endpoint.of(DELETE, EDITORS, RequiredPermission.key(Action.WRITE), this::close, WINDOW));
     }
 
     private void list(ApiRequest request) {
@@ -66,21 +70,21 @@ public record DraftRoutes(HttpLoop loop) {
         loop.survey(request, tree -> {
             ConfigTree center = new ConfigTree(tree);
             if (!center.hasNamespace(namespace)
-                    && new Drafts(tree, namespace).all().isEmpty()) {
+                    && new DraftStore(tree, namespace).all().isEmpty()) {
                 throw ConfigRoutes.noNamespace(namespace);
             }
-            JsonArray drafts = Json.array(
-                    new Drafts(tree, namespace)
+            JsonArray drafts = ApiJson.array(
+                    new DraftStore(tree, namespace)
                             .all().stream()
                                     .filter(draft -> request.visitor()
                                             .readsKey(namespace, draft.key().key())),
                     draft -> summary(request, center, draft));
-            return Reply.ok(new JsonObject().put("drafts", drafts));
+            return ApiResponse.ok(new JsonObject().put("drafts", drafts));
         });
     }
 
     private static JsonObject summary(ApiRequest request, ConfigTree center, Draft draft) {
-        AccessRights rights = request.visitor().rights();
+        AccessPolicy rights = request.visitor().rights();
         int missing = draft.missing(rights);
         boolean reviewed =
                 NamespaceSettings.reviewedFor(center.tree(), draft.key().namespace()) != null;
@@ -107,15 +111,15 @@ public record DraftRoutes(HttpLoop loop) {
         ConfigKey key = request.key();
         loop.read(request, tree -> {
             ConfigTree center = new ConfigTree(tree);
-            Draft draft = new Drafts(tree, key.namespace()).get(key);
+            Draft draft = new DraftStore(tree, key.namespace()).get(key);
             if (draft == null) {
-                throw Problem.notFound("no draft found for key '" + key.key() + "'");
+                throw ProblemException.notFound("no draft found for key '" + key.key() + "'");
             }
             ConfigTree.Entry live = center.get(key);
             JsonObject json = summary(request, center, draft)
-                    .put("before", Json.value(live == null ? null : live.value()))
-                    .put("after", Json.value(draft.value()));
-            return new Reply(200, Map.of("ETag", EntityTag.of(draft.version())), json);
+                    .put("before", ApiJson.value(live == null ? null : live.value()))
+                    .put("after", ApiJson.value(draft.value()));
+            return new ApiResponse(200, Map.of("ETag", EntityTag.of(draft.version())), json);
         });
     }
 
@@ -135,13 +139,13 @@ public record DraftRoutes(HttpLoop loop) {
                 0,
                 0,
                 List.of());
-        request.answer(new ConfigChanges(loop)
+        request.answer(new ConfigWriteService(loop)
                 .propose(request, new DraftWrite.Save(draft, expected(request)), note, done -> {
-                    Draft saved = new Drafts(done.after().tree(), key.namespace()).get(key);
+                    Draft saved = new DraftStore(done.after().tree(), key.namespace()).get(key);
                     if (saved == null) {
                         throw new IllegalStateException("the draft for " + key + " was not saved");
                     }
-                    return new Reply(
+                    return new ApiResponse(
                             saved.version() == 1 ? 201 : 200,
                             Map.of("ETag", EntityTag.of(saved.version())),
                             summary(request, done.after(), saved));
@@ -157,16 +161,17 @@ public record DraftRoutes(HttpLoop loop) {
         try {
             return GrayRoutes.first(new JsonObject(text));
         } catch (DecodeException e) {
-            throw Problem.badRequest("query parameter first must be JSON, for example {\"labels\": {\"zone\": \"a\"}}");
+            throw ProblemException.badRequest(
+                    "query parameter first must be JSON, for example {\"labels\": {\"zone\": \"a\"}}");
         }
     }
 
-    static String person(Visitor visitor) {
+    static String person(AuthenticatedCaller visitor) {
         return visitor.rights().person(visitor.who());
     }
 
     /** Others than one human may have what it signs in with. */
-    static boolean isProgram(Visitor visitor) {
+    static boolean isProgram(AuthenticatedCaller visitor) {
         Identity who = visitor.who();
         return who.kind() == Identity.Kind.TOKEN
                 || (who.kind() == Identity.Kind.USER && !visitor.rights().isHuman(who.name()));
@@ -180,7 +185,8 @@ public record DraftRoutes(HttpLoop loop) {
             case ABSENT -> 0;
             case VERSION -> {
                 if (condition.versions().size() != 1) {
-                    throw Problem.badRequest("If-Match must contain exactly one draft version, for example \"2\"");
+                    throw ProblemException.badRequest(
+                            "If-Match must contain exactly one draft version, for example \"2\"");
                 }
                 yield condition.versions().iterator().next();
             }
@@ -189,40 +195,40 @@ public record DraftRoutes(HttpLoop loop) {
 
     private void discard(ApiRequest request) {
         DraftWrite write = new DraftWrite.Discard(request.key(), expected(request));
-        new ConfigChanges(loop).answer(request, write, done -> Reply.noContent());
+        new ConfigWriteService(loop).answer(request, write, done -> ApiResponse.noContent());
     }
 
     private void approve(ApiRequest request) {
         String namespace = request.namespace();
-        Visitor visitor = request.visitor();
+        AuthenticatedCaller visitor = request.visitor();
         if (isProgram(visitor)) {
-            throw Problem.conflict(
+            throw ProblemException.conflict(
                     visitor.who().kind() == Identity.Kind.TOKEN
                             ? "an application token cannot approve drafts; sign in as a user, or use a personal access token"
                             : "user '" + visitor.who()
                                     + "' has no password, so it is a service account and cannot approve drafts; if it belongs to a person,"
                                     + " ask an administrator to set a password");
         } else if (visitor.who().kind() != Identity.Kind.USER) {
-            throw Problem.notAllowed("approving a draft requires a signed-in user");
+            throw ProblemException.notAllowed("approving a draft requires a signed-in user");
         }
         loop.require(Feature.REVIEWS);
         if (!(request.json(Set.of("drafts")).getValue("drafts") instanceof JsonArray looked) || looked.isEmpty()) {
-            throw Problem.badRequest(
+            throw ProblemException.badRequest(
                     "\"drafts\" must list the reviewed drafts, for example {\"drafts\": [{\"key\": \"pool.max\","
                             + " \"version\": 1}]}");
         }
         List<Seen> seen = new ArrayList<>();
         for (Object one : looked) {
             if (!(one instanceof JsonObject draft) || !(draft.getValue("version") instanceof Integer version)) {
-                throw Problem.badRequest("each element of \"drafts\" must have a \"key\" and a \"version\"");
+                throw ProblemException.badRequest("each element of \"drafts\" must have a \"key\" and a \"version\"");
             }
             ConfigKey key = ReleaseBody.key(namespace, BodyFields.text(draft, "key"));
-            request.require(Verb.WRITE, Target.key(namespace, key.key()));
+            request.require(Action.WRITE, Resource.key(namespace, key.key()));
             seen.add(new Seen(key, version));
         }
         DraftWrite write = new DraftWrite.Approve(seen, person(visitor));
-        new ConfigChanges(loop).answer(request, write, done -> {
-            Drafts drafts = new Drafts(done.after().tree(), namespace);
+        new ConfigWriteService(loop).answer(request, write, done -> {
+            DraftStore drafts = new DraftStore(done.after().tree(), namespace);
             String missing = DraftWrite.Publish.missing(
                     seen.stream()
                             .map(one -> drafts.get(one.key()))
@@ -230,7 +236,7 @@ public record DraftRoutes(HttpLoop loop) {
                             .toList(),
                     visitor.rights());
             JsonObject answer = new JsonObject().put("approved", seen.size());
-            return Reply.ok(missing.isEmpty() ? answer : answer.put("missing", missing));
+            return ApiResponse.ok(missing.isEmpty() ? answer : answer.put("missing", missing));
         });
     }
 
@@ -239,13 +245,13 @@ public record DraftRoutes(HttpLoop loop) {
         long window = window(request);
         String key = edited(request);
         loop.cluster().editors().open(window, key, request.note(0).author());
-        request.answer(Reply.ok(new JsonObject()
+        request.answer(ApiResponse.ok(new JsonObject()
                 .put("others", new JsonArray(loop.cluster().editors().besides(window, key)))));
     }
 
     private void close(ApiRequest request) {
         loop.cluster().editors().close(window(request), edited(request));
-        request.answer(Reply.noContent());
+        request.answer(ApiResponse.noContent());
     }
 
     private static String edited(ApiRequest request) {
@@ -255,7 +261,8 @@ public record DraftRoutes(HttpLoop loop) {
     private static long window(ApiRequest request) {
         String text = request.query(WINDOW);
         if (text == null || !text.matches("[0-9a-f]{16}")) {
-            throw Problem.badRequest(WINDOW + " must be 16 hexadecimal digits that identify the editor window");
+            throw ProblemException.badRequest(
+                    WINDOW + " must be 16 hexadecimal digits that identify the editor window");
         }
         return Long.parseUnsignedLong(text, 16);
     }

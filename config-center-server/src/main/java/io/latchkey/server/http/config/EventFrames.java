@@ -1,8 +1,8 @@
 package io.latchkey.server.http.config;
 
 import io.latchkey.server.config.KeyChange;
-import io.latchkey.server.http.support.Json;
-import io.latchkey.server.http.support.Problem;
+import io.latchkey.server.http.support.ApiJson;
+import io.latchkey.server.http.support.ProblemException;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -27,10 +27,10 @@ public final class EventFrames {
         for (int i = 0; i < changes.size(); i++) {
             KeyChange change = changes.get(i);
             byte[] value = change.value();
-            JsonObject data = Json.change(change.key(), change.revision());
+            JsonObject data = ApiJson.change(change.key(), change.revision());
             frames.appendString(value == null ? "event: delete\n" : "event: put\n");
             if (value != null) {
-                Json.putBytes(data, "value", value);
+                ApiJson.putBytes(data, "value", value);
             }
             if (i == changes.size() - 1) {
                 frames.appendString("id: " + zxid + "\n");
@@ -51,7 +51,7 @@ public final class EventFrames {
     }
 
     /** The last frame of a stream whose reader is no longer allowed to read. */
-    public static Buffer refused(Problem problem) {
+    public static Buffer refused(ProblemException problem) {
         return Buffer.buffer("event: refused\ndata: ")
                 .appendBuffer(problem.toJson().toBuffer())
                 .appendString("\n\n");

@@ -4,22 +4,22 @@ import static io.vertx.core.http.HttpMethod.GET;
 
 import io.latchkey.server.config.KeyChange;
 import io.latchkey.server.delivery.ChangeSet;
-import io.latchkey.server.delivery.Feed;
-import io.latchkey.server.delivery.Feed.FeedReader;
-import io.latchkey.server.delivery.FeedHub;
+import io.latchkey.server.delivery.ChangeSubscription;
+import io.latchkey.server.delivery.ChangeSubscription.FeedReader;
+import io.latchkey.server.delivery.SubscriptionDispatcher;
+import io.latchkey.server.http.support.ApiJson;
 import io.latchkey.server.http.support.ApiRequest;
+import io.latchkey.server.http.support.ApiResponse;
+import io.latchkey.server.http.support.AuthenticatedCaller;
 import io.latchkey.server.http.support.Endpoint;
-import io.latchkey.server.http.support.Json;
-import io.latchkey.server.http.support.Need;
-import io.latchkey.server.http.support.Problem;
-import io.latchkey.server.http.support.Reply;
+import io.latchkey.server.http.support.ProblemException;
 import io.latchkey.server.http.support.RequestLimiter;
+import io.latchkey.server.http.support.RequiredPermission;
 import io.latchkey.server.http.support.ResponseQueue;
-import io.latchkey.server.http.support.Visitor;
-import io.latchkey.server.security.authz.AccessRights;
+import io.latchkey.server.security.authz.AccessPolicy;
+import io.latchkey.server.security.authz.Action;
 import io.latchkey.server.security.authz.Identity;
-import io.latchkey.server.security.authz.Target;
-import io.latchkey.server.security.authz.Verb;
+import io.latchkey.server.security.authz.Resource;
 import io.latchkey.zab.tree.DataTree;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -35,16 +35,21 @@ import org.jspecify.annotations.Nullable;
 /**
  * Server-sent events with the changes of a namespace. All other event streams are opened here too.
  */
-public record EventRoutes(FeedHub hub) {
+public record EventRoutes(SubscriptionDispatcher hub) {
     public static final String CONTENT_TYPE = "text/event-stream";
 
     private static final int WAIT_MS_MAX = 60_000;
 
     public List<Endpoint> endpoints() {
         return List.of(
-                Endpoint.of(GET, ConfigRoutes.NAMESPACE + "/events", Need.someKeys(), this::events),
+                Endpoint.of(GET, ConfigRoutes.NAMESPACE + "/events", RequiredPermission.someKeys(), this::events),
                 Endpoint.of(
-                        GET, ConfigRoutes.NAMESPACE + "/changes", Need.someKeys(), this::changes, "after", "waitMs"));
+                        GET,
+                        ConfigRoutes.NAMESPACE + "/changes",
+                        RequiredPermission.someKeys(),
+                        this::changes,
+                        "after",
+                        "waitMs"));
     }
 
     /** Counts as a stream as long as it waits. */
@@ -53,7 +58,7 @@ public record EventRoutes(FeedHub hub) {
         int waitMs = request.query("waitMs", 0, 0, WAIT_MS_MAX);
         ChangePoll poll = new ChangePoll(hub, request.namespace(), request.visitor(), told, waitMs > 0);
         RequestLimiter.beginWaiting(request.context());
-        request.answer(poll.begin().map(body -> new Reply(200, Map.of(), body)));
+        request.answer(poll.begin().map(body -> new ApiResponse(200, Map.of(), body)));
         Vertx vertx = request.context().vertx();
         long timer = vertx.setTimer(waitMs == 0 ? WAIT_MS_MAX : waitMs, over -> poll.give());
         RequestLimiter.onOver(request.context(), () -> {
@@ -77,7 +82,7 @@ public record EventRoutes(FeedHub hub) {
     /**
      * Begins a stream of events.
      *
-     * @throws Problem if there are too many
+     * @throws ProblemException if there are too many
      */
     public ResponseQueue open(ApiRequest request) {
         RequestLimiter.beginWaiting(request.context());
@@ -105,8 +110,8 @@ public record EventRoutes(FeedHub hub) {
     }
 
     /** The changes that a visitor may know; the same list if that is all of them. */
-    static List<KeyChange> visible(List<KeyChange> changes, Visitor visitor, String namespace) {
-        if (visitor.may(Verb.READ, Target.namespace(namespace))) {
+    static List<KeyChange> visible(List<KeyChange> changes, AuthenticatedCaller visitor, String namespace) {
+        if (visitor.may(Action.READ, Resource.namespace(namespace))) {
             return changes;
         }
         List<KeyChange> seen = changes.stream()
@@ -120,10 +125,10 @@ public record EventRoutes(FeedHub hub) {
         /** A constant, because {@link ChangeSet#as} caches the encoding by the identity of the function. */
         private static final Function<ChangeSet, Buffer> BODY = ChangePoll::encode;
 
-        private final FeedHub hub;
+        private final SubscriptionDispatcher hub;
         private final String namespace;
-        private final Visitor visitor;
-        private final Feed feed;
+        private final AuthenticatedCaller visitor;
+        private final ChangeSubscription feed;
         private final Promise<Buffer> answer = Promise.promise();
         private final boolean first;
         private final boolean waits;
@@ -133,14 +138,15 @@ public record EventRoutes(FeedHub hub) {
          * @param told  zxid up to which the client has everything; -1 if it wants to know where to begin
          * @param waits whether it wants changes that have not happened yet
          */
-        ChangePoll(FeedHub hub, String namespace, Visitor visitor, long told, boolean waits) {
+        ChangePoll(
+                SubscriptionDispatcher hub, String namespace, AuthenticatedCaller visitor, long told, boolean waits) {
             this.waits = waits;
             this.hub = hub;
             this.namespace = namespace;
             this.visitor = visitor;
             this.told = told;
             this.first = told < 0;
-            this.feed = new Feed(hub, namespace, this, told);
+            this.feed = new ChangeSubscription(hub, namespace, this, told);
         }
 
         /** Completes with the changes of one transaction, or with none after {@link #give}. */
@@ -168,7 +174,7 @@ public record EventRoutes(FeedHub hub) {
 
         private static Buffer encode(long zxid, JsonArray changes, boolean restart, boolean complete) {
             return new JsonObject()
-                    .put("zxid", Json.zxid(zxid))
+                    .put("zxid", ApiJson.zxid(zxid))
                     .put("restart", restart)
                     .put("complete", complete)
                     .put("changes", changes)
@@ -194,9 +200,9 @@ public record EventRoutes(FeedHub hub) {
         private static Buffer encode(ChangeSet changes) {
             JsonArray listed = new JsonArray();
             for (KeyChange change : changes.changes()) {
-                JsonObject json = Json.change(change.key(), change.revision());
+                JsonObject json = ApiJson.change(change.key(), change.revision());
                 byte[] value = change.value();
-                listed.add(value == null ? json : Json.putBytes(json, "value", value));
+                listed.add(value == null ? json : ApiJson.putBytes(json, "value", value));
             }
             return encode(changes.zxid(), listed, false, changes.isComplete());
         }
@@ -232,7 +238,7 @@ public record EventRoutes(FeedHub hub) {
 
         /** The answer has nothing that was not allowed when it was asked for; the next request is checked again. */
         @Override
-        public void checkRights(DataTree tree, AccessRights rights) {
+        public void checkRights(DataTree tree, AccessPolicy rights) {
             give();
         }
 
@@ -247,22 +253,27 @@ public record EventRoutes(FeedHub hub) {
         /** The same object each time, so that each set of changes is encoded once. */
         private static final Function<ChangeSet, Buffer> FRAMES = EventStream::frames;
 
-        private final FeedHub hub;
+        private final SubscriptionDispatcher hub;
         private final ResponseQueue client;
         private final String namespace;
-        private final Feed feed;
-        private Visitor visitor;
+        private final ChangeSubscription feed;
+        private AuthenticatedCaller visitor;
         /** A client that has no values yet reads them by itself, once it is told where the stream begins. */
         private boolean hasValues;
 
         /** @param told zxid that the client resumes after, or -1 */
-        EventStream(FeedHub hub, ResponseQueue client, String namespace, Visitor visitor, long told) {
+        EventStream(
+                SubscriptionDispatcher hub,
+                ResponseQueue client,
+                String namespace,
+                AuthenticatedCaller visitor,
+                long told) {
             this.hub = hub;
             this.client = client;
             this.namespace = namespace;
             this.visitor = visitor;
             this.hasValues = told >= 0;
-            this.feed = new Feed(hub, namespace, this, told);
+            this.feed = new ChangeSubscription(hub, namespace, this, told);
         }
 
         private static Buffer frames(ChangeSet changes) {
@@ -282,19 +293,19 @@ public record EventRoutes(FeedHub hub) {
 
         /** Ends the stream if its reader is no longer allowed to read, and says why. */
         @Override
-        public void checkRights(DataTree tree, AccessRights rights) {
+        public void checkRights(DataTree tree, AccessPolicy rights) {
             Identity who = visitor.who();
             visitor = visitor.with(rights);
             String whyInvalid = visitor.whyInvalid(tree);
             if (whyInvalid != null) {
-                refuse(Problem.signIn(whyInvalid));
-            } else if (!rights.reaches(who, Verb.READ, Target.namespace(namespace))) {
-                refuse(Problem.notAllowed(rights.decide(who, Verb.READ, Target.namespace(namespace))
+                refuse(ProblemException.signIn(whyInvalid));
+            } else if (!rights.reaches(who, Action.READ, Resource.namespace(namespace))) {
+                refuse(ProblemException.notAllowed(rights.decide(who, Action.READ, Resource.namespace(namespace))
                         .because()));
             }
         }
 
-        private void refuse(Problem problem) {
+        private void refuse(ProblemException problem) {
             leave(); // nothing can be written after the end
             client.write(EventFrames.refused(problem));
             client.end();

@@ -8,27 +8,27 @@ import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.ConfigWrite;
 import io.latchkey.server.config.ConfigWrite.Condition;
 import io.latchkey.server.config.ConfigWriter;
-import io.latchkey.server.config.Edit;
 import io.latchkey.server.config.KeyChange;
+import io.latchkey.server.config.KeyWrite;
 import io.latchkey.server.config.Reviewers;
-import io.latchkey.server.delivery.Audience;
 import io.latchkey.server.delivery.DeliveryReport;
 import io.latchkey.server.delivery.DeliveryReport.Change;
 import io.latchkey.server.delivery.GrayRelease;
-import io.latchkey.server.delivery.GrayReleases;
+import io.latchkey.server.delivery.GrayReleaseStore;
+import io.latchkey.server.delivery.GrayTargeting;
 import io.latchkey.server.delivery.GrayWrite;
 import io.latchkey.server.http.config.DeliveryRoutes.Asked;
+import io.latchkey.server.http.support.ApiJson;
 import io.latchkey.server.http.support.ApiRequest;
+import io.latchkey.server.http.support.ApiResponse;
+import io.latchkey.server.http.support.AuthenticatedCaller;
 import io.latchkey.server.http.support.BodyFields;
-import io.latchkey.server.http.support.Content;
 import io.latchkey.server.http.support.Endpoint;
-import io.latchkey.server.http.support.HttpLoop;
-import io.latchkey.server.http.support.Json;
-import io.latchkey.server.http.support.Need;
-import io.latchkey.server.http.support.Problem;
-import io.latchkey.server.http.support.Reply;
-import io.latchkey.server.http.support.Visitor;
-import io.latchkey.server.security.authz.Verb;
+import io.latchkey.server.http.support.HttpLoopContext;
+import io.latchkey.server.http.support.ProblemException;
+import io.latchkey.server.http.support.RequestBodyType;
+import io.latchkey.server.http.support.RequiredPermission;
+import io.latchkey.server.security.authz.Action;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.Submission.Note;
 import io.vertx.core.json.JsonArray;
@@ -42,7 +42,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Gray releases: changes that some applications get first. */
-public record GrayRoutes(HttpLoop loop) {
+public record GrayRoutes(HttpLoopContext loop) {
     private static final String GRAY = ConfigRoutes.NAMESPACE + "/gray";
     private static final String ONE = GRAY + "/{number}";
     private static final String LABELS = "labels";
@@ -67,23 +67,24 @@ public record GrayRoutes(HttpLoop loop) {
 
     public List<Endpoint> endpoints() {
         return List.of(
-                Endpoint.read(GRAY, Need.someKeys(), this::list),
-                Endpoint.of(POST, GRAY, Need.someKeys(Verb.WRITE), this::start).taking(Content.VALUES),
-                Endpoint.read(ONE, Need.someKeys(), this::get),
-                Endpoint.of(PUT, ONE, Need.someKeys(Verb.WRITE), this::widen),
-                Endpoint.of(DELETE, ONE, Need.someKeys(Verb.WRITE), this::abort),
-                Endpoint.of(POST, ONE + "/promote", Need.someKeys(Verb.WRITE), this::promote));
+                Endpoint.read(GRAY, RequiredPermission.someKeys(), this::list),
+                Endpoint.of(POST, GRAY, RequiredPermission.someKeys(Action.WRITE), this::start)
+                        .taking(RequestBodyType.VALUES),
+                Endpoint.read(ONE, RequiredPermission.someKeys(), this::get),
+                Endpoint.of(PUT, ONE, RequiredPermission.someKeys(Action.WRITE), this::widen),
+                Endpoint.of(DELETE, ONE, RequiredPermission.someKeys(Action.WRITE), this::abort),
+                Endpoint.of(POST, ONE + "/promote", RequiredPermission.someKeys(Action.WRITE), this::promote));
     }
 
     private void list(ApiRequest request) {
         String namespace = request.namespace();
         loop.survey(request, tree -> {
             ConfigRoutes.center(tree, namespace);
-            JsonArray listed = Json.array(
-                    GrayReleases.read(tree, namespace).stream()
+            JsonArray listed = ApiJson.array(
+                    GrayReleaseStore.read(tree, namespace).stream()
                             .filter(release -> mayReadSome(request.visitor(), release)),
                     release -> versioned(tree, request.visitor(), namespace, release));
-            return Reply.ok(new JsonObject().put("gray", listed));
+            return ApiResponse.ok(new JsonObject().put("gray", listed));
         });
     }
 
@@ -93,19 +94,19 @@ public record GrayRoutes(HttpLoop loop) {
         int number = request.number("number", "the gray release number");
         loop.survey(request, tree -> {
             ConfigTree center = new ConfigTree(tree);
-            GrayRelease release = GrayReleases.read(tree, namespace).stream()
+            GrayRelease release = GrayReleaseStore.read(tree, namespace).stream()
                     .filter(one -> one.number() == number && mayReadSome(request.visitor(), one))
                     .findFirst()
-                    .orElseThrow(() -> Problem.notFound("gray release " + number + " not found in namespace '"
+                    .orElseThrow(() -> ProblemException.notFound("gray release " + number + " not found in namespace '"
                             + namespace + "'; it may have been promoted or aborted"));
-            JsonArray values = Json.array(
+            JsonArray values = ApiJson.array(
                     release.items().stream().filter(item -> request.visitor().readsKey(item.key())),
                     item -> new JsonObject()
                             .put("key", item.key().key())
-                            .put("outdated", GrayReleases.isOutdated(center, release, item))
+                            .put("outdated", GrayReleaseStore.isOutdated(center, release, item))
                             .put("before", published(center.get(item.key())))
-                            .put("after", Json.value(item.value())));
-            return Reply.ok(
+                            .put("after", ApiJson.value(item.value())));
+            return ApiResponse.ok(
                     versioned(tree, request.visitor(), namespace, release).put("changes", values));
         });
     }
@@ -113,8 +114,8 @@ public record GrayRoutes(HttpLoop loop) {
     /** What everybody else has, and who has published it. */
     private static JsonObject published(ConfigTree.@Nullable Entry live) {
         return live == null
-                ? Json.value(null).put("version", 0)
-                : Json.value(live.value())
+                ? ApiJson.value(null).put("version", 0)
+                : ApiJson.value(live.value())
                         .put("version", live.newest().version())
                         .put(ReleaseBody.AUTHOR, live.newest().author())
                         .put(ReleaseBody.COMMENT, live.newest().comment())
@@ -122,16 +123,17 @@ public record GrayRoutes(HttpLoop loop) {
     }
 
     /** With the version by which a change of the audience says what it replaces. */
-    private JsonObject versioned(DataTree tree, Visitor visitor, String namespace, GrayRelease release) {
-        return json(visitor, namespace, release).put(VERSION, GrayReleases.version(tree, namespace, release.number()));
+    private JsonObject versioned(DataTree tree, AuthenticatedCaller visitor, String namespace, GrayRelease release) {
+        return json(visitor, namespace, release)
+                .put(VERSION, GrayReleaseStore.version(tree, namespace, release.number()));
     }
 
-    private static boolean mayReadSome(Visitor visitor, GrayRelease release) {
+    private static boolean mayReadSome(AuthenticatedCaller visitor, GrayRelease release) {
         return release.items().stream().anyMatch(item -> visitor.readsKey(item.key()));
     }
 
-    private JsonObject json(Visitor visitor, String namespace, GrayRelease release) {
-        JsonArray keys = Json.array(
+    private JsonObject json(AuthenticatedCaller visitor, String namespace, GrayRelease release) {
+        JsonArray keys = ApiJson.array(
                 release.items().stream().filter(item -> visitor.readsKey(item.key())),
                 item -> new JsonObject()
                         .put("key", item.key().key())
@@ -172,9 +174,9 @@ public record GrayRoutes(HttpLoop loop) {
         String namespace = request.namespace();
         loop.serving();
         JsonObject body = request.json(OF_START);
-        Audience audience = audienceOf(body);
+        GrayTargeting audience = audienceOf(body);
         List<GrayRelease.Item> items = new ArrayList<>();
-        for (Edit edit : ReleaseBody.edits(namespace, body)) {
+        for (KeyWrite edit : ReleaseBody.edits(namespace, body)) {
             ReleaseBody.allowed(request).accept(edit.key());
             items.add(new GrayRelease.Item(edit.key(), edit.value(), seen(edit.condition())));
         }
@@ -185,7 +187,7 @@ public record GrayRoutes(HttpLoop loop) {
             GrayRelease planned =
                     new GrayRelease(next, audience, priority, "", "", 0, Long.MAX_VALUE, false, Reviewers.NONE, items);
             DeliveryReport report = report(namespace, planned);
-            request.answer(Reply.ok(audience.json()
+            request.answer(ApiResponse.ok(audience.json()
                     .put("matching", report.clients().size())
                     .put("clients", DeliveryRoutes.clients(loop, request.visitor(), namespace, report))));
             return;
@@ -194,9 +196,9 @@ public record GrayRoutes(HttpLoop loop) {
                 0, audience, priority, note.author(), note.comment(), 0, 0, false, Reviewers.NONE, items);
         ConfigWrite write = ReleaseRoutes.overriding(
                 request, body, new GrayWrite.Start(namespace, wished, ReleaseBody.overrides(body)), note);
-        request.answer(new ConfigChanges(loop).publish(request, write, note, done -> {
+        request.answer(new ConfigWriteService(loop).publish(request, write, note, done -> {
             GrayRelease made = newest(done, namespace);
-            return new Reply(201, Map.of(), versioned(done.after().tree(), request.visitor(), namespace, made));
+            return new ApiResponse(201, Map.of(), versioned(done.after().tree(), request.visitor(), namespace, made));
         }));
     }
 
@@ -211,7 +213,7 @@ public record GrayRoutes(HttpLoop loop) {
 
     /** The one that this change has started. */
     static GrayRelease newest(ConfigWriter.Done done, String namespace) {
-        return GrayReleases.read(done.after().tree(), namespace).stream()
+        return GrayReleaseStore.read(done.after().tree(), namespace).stream()
                 .max(Comparator.comparingInt(GrayRelease::number))
                 .orElseThrow();
     }
@@ -223,17 +225,17 @@ public record GrayRoutes(HttpLoop loop) {
         return audienceOf(wish).json().put(PRIORITY, priority).encode();
     }
 
-    private static Audience audienceOf(JsonObject body) {
+    private static GrayTargeting audienceOf(JsonObject body) {
         if (!(body.getValue(LABELS, new JsonObject()) instanceof JsonObject)) {
-            throw Problem.badRequest("\"labels\" must be an object, for example {\"zone\": \"a\"}");
+            throw ProblemException.badRequest("\"labels\" must be an object, for example {\"zone\": \"a\"}");
         } else if (!(body.getValue(ADDRESSES, new JsonArray()) instanceof JsonArray)) {
-            throw Problem.badRequest("\"addresses\" must be an array, for example [\"10.1.0.0/16\"]");
+            throw ProblemException.badRequest("\"addresses\" must be an array, for example [\"10.1.0.0/16\"]");
         }
-        BodyFields.number(body, PERCENT, 1, Audience.ALL, Audience.ALL);
-        Audience audience = Audience.of(body);
+        BodyFields.number(body, PERCENT, 1, GrayTargeting.ALL, GrayTargeting.ALL);
+        GrayTargeting audience = GrayTargeting.of(body);
         String problem = audience.problem();
         if (problem != null) {
-            throw Problem.badRequest(problem);
+            throw ProblemException.badRequest(problem);
         }
         return audience;
     }
@@ -244,19 +246,19 @@ public record GrayRoutes(HttpLoop loop) {
         JsonObject body = BodyFields.of(request, OF_CHANGE);
         GrayWrite write = new GrayWrite.Widen(
                 namespace, number, audienceOf(body), BodyFields.seen(body), ReleaseBody.allowed(request));
-        new ConfigChanges(loop).answer(request, write, done -> {
-            GrayRelease changed = GrayReleases.read(done.after().tree(), namespace).stream()
+        new ConfigWriteService(loop).answer(request, write, done -> {
+            GrayRelease changed = GrayReleaseStore.read(done.after().tree(), namespace).stream()
                     .filter(release -> release.number() == number)
                     .findFirst()
                     .orElseThrow();
-            return Reply.ok(versioned(done.after().tree(), request.visitor(), namespace, changed));
+            return ApiResponse.ok(versioned(done.after().tree(), request.visitor(), namespace, changed));
         });
     }
 
     private void abort(ApiRequest request) {
         GrayWrite write = new GrayWrite.Abort(
                 request.namespace(), request.number("number", "the gray release number"), ReleaseBody.allowed(request));
-        new ConfigChanges(loop).answer(request, write, done -> Reply.noContent());
+        new ConfigWriteService(loop).answer(request, write, done -> ApiResponse.noContent());
     }
 
     private void promote(ApiRequest request) {
@@ -270,6 +272,7 @@ public record GrayRoutes(HttpLoop loop) {
                 ReleaseBody.overrides(body),
                 seen,
                 ReleaseBody.allowed(request));
-        new ConfigChanges(loop).answer(request, body, write, done -> ReleaseRoutes.released(request, namespace, done));
+        new ConfigWriteService(loop)
+                .answer(request, body, write, done -> ReleaseRoutes.released(request, namespace, done));
     }
 }

@@ -4,20 +4,20 @@ import static io.vertx.core.http.HttpMethod.POST;
 
 import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.ConfigWrite.Condition;
-import io.latchkey.server.config.Edit;
-import io.latchkey.server.config.Past.Moment;
+import io.latchkey.server.config.KeyWrite;
+import io.latchkey.server.config.PointInTimeView.Moment;
 import io.latchkey.server.config.Preflight;
 import io.latchkey.server.config.ReleaseWrite;
 import io.latchkey.server.config.WriteSimulator.Simulation;
 import io.latchkey.server.http.support.ApiRequest;
+import io.latchkey.server.http.support.ApiResponse;
 import io.latchkey.server.http.support.BodyFields;
-import io.latchkey.server.http.support.Content;
 import io.latchkey.server.http.support.Endpoint;
-import io.latchkey.server.http.support.HttpLoop;
-import io.latchkey.server.http.support.Need;
-import io.latchkey.server.http.support.Problem;
-import io.latchkey.server.http.support.Reply;
-import io.latchkey.server.security.authz.Verb;
+import io.latchkey.server.http.support.HttpLoopContext;
+import io.latchkey.server.http.support.ProblemException;
+import io.latchkey.server.http.support.RequestBodyType;
+import io.latchkey.server.http.support.RequiredPermission;
+import io.latchkey.server.security.authz.Action;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.Submission.Note;
 import io.vertx.core.json.JsonArray;
@@ -31,20 +31,24 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Checks limits and retention for an operation of one or more releases, without changing anything. */
-public record PreflightRoutes(HttpLoop loop) {
+public record PreflightRoutes(HttpLoopContext loop) {
     private static final String RELEASES = "releases";
     private static final String UNDO = "undo";
     private static final String FORCE = "force";
     private static final String RESERVED_BYTES = "reservedBytes";
-    private static final Set<String> FIELDS =
-            Set.of(ReleaseBody.AUTHOR, ReleaseBody.COMMENT, RELEASES, UNDO, FORCE, PastRoutes.AT, RESERVED_BYTES);
+    private static final Set<String> FIELDS = Set.of(
+            ReleaseBody.AUTHOR, ReleaseBody.COMMENT, RELEASES, UNDO, FORCE, PointInTimeRoutes.AT, RESERVED_BYTES);
     private static final int STEPS_MAX = 10_000;
     /** Not valid UTF-8, so a placeholder is unlikely to equal the current value, which would make the write a no-op. */
     private static final byte PLACEHOLDER = (byte) 0xfe;
 
     public List<Endpoint> endpoints() {
-        return List.of(Endpoint.of(POST, ConfigRoutes.NAMESPACE + "/preflight", Need.someKeys(Verb.WRITE), this::check)
-                .taking(Content.VALUES));
+        return List.of(Endpoint.of(
+                        POST,
+                        ConfigRoutes.NAMESPACE + "/preflight",
+                        RequiredPermission.someKeys(Action.WRITE),
+                        this::check)
+                .taking(RequestBodyType.VALUES));
     }
 
     private void check(ApiRequest request) {
@@ -53,14 +57,17 @@ public record PreflightRoutes(HttpLoop loop) {
                 .compose(tree -> request.context().vertx().executeBlocking(() -> simulate(request, tree), false)));
     }
 
-    private Reply simulate(ApiRequest request, DataTree tree) {
+    private ApiResponse simulate(ApiRequest request, DataTree tree) {
         JsonObject body = request.json();
         BodyFields.checkFields(body, FIELDS);
-        if (Stream.of(RELEASES, UNDO, PastRoutes.AT).filter(body::containsKey).count() != 1) {
-            throw Problem.badRequest("the body must contain exactly one of \"releases\", \"undo\" and \"at\"");
+        if (Stream.of(RELEASES, UNDO, PointInTimeRoutes.AT)
+                        .filter(body::containsKey)
+                        .count()
+                != 1) {
+            throw ProblemException.badRequest("the body must contain exactly one of \"releases\", \"undo\" and \"at\"");
         }
         if (!(body.getValue(RESERVED_BYTES, 0) instanceof Number reserved) || reserved.longValue() < 0) {
-            throw Problem.badRequest("\"reservedBytes\" must be a non-negative number");
+            throw ProblemException.badRequest("\"reservedBytes\" must be a non-negative number");
         }
         Note note = ReleaseBody.note(request, body);
         long reservedBytes = Math.min(reserved.longValue(), Long.MAX_VALUE / 2);
@@ -69,7 +76,7 @@ public record PreflightRoutes(HttpLoop loop) {
             Preflight preflight = new Preflight(simulation, request.namespace());
             run(request, body, ReleaseBody.bytes(note), preflight);
             Preflight.Report report = preflight.report();
-            return Reply.ok(new JsonObject()
+            return ApiResponse.ok(new JsonObject()
                     .put(RELEASES, report.releases())
                     .put("changed", report.changed())
                     .put("memoryBytes", report.memoryBytes())
@@ -87,13 +94,13 @@ public record PreflightRoutes(HttpLoop loop) {
         boolean force = BodyFields.isTrue(body, FORCE);
         for (Object release : steps(body, UNDO)) {
             if (!(release instanceof Integer number)) {
-                throw Problem.badRequest("\"undo\" must contain release numbers, but contains " + release);
+                throw ProblemException.badRequest("\"undo\" must contain release numbers, but contains " + release);
             }
             preflight.rollBack(
                     splitter -> new ReleaseWrite.Undo(namespace, number, force, noteBytes, allowed, splitter));
         }
-        if (body.containsKey(PastRoutes.AT)) {
-            Moment moment = PastRoutes.moment(loop, BodyFields.text(body, PastRoutes.AT));
+        if (body.containsKey(PointInTimeRoutes.AT)) {
+            Moment moment = PointInTimeRoutes.moment(loop, BodyFields.text(body, PointInTimeRoutes.AT));
             preflight.rollBack(
                     splitter -> new ReleaseWrite.GoBack(namespace, moment, Map.of(), noteBytes, allowed, splitter));
         }
@@ -101,17 +108,19 @@ public record PreflightRoutes(HttpLoop loop) {
 
     private static JsonArray steps(JsonObject body, String field) {
         if (!(body.getValue(field, new JsonArray()) instanceof JsonArray steps) || steps.size() > STEPS_MAX) {
-            throw Problem.badRequest("\"" + field + "\" must be an array of at most " + STEPS_MAX + " elements");
+            throw ProblemException.badRequest(
+                    "\"" + field + "\" must be an array of at most " + STEPS_MAX + " elements");
         }
         return steps;
     }
 
     /** Limits depend only on the length of a value, so the request carries lengths. */
-    private static List<Edit> edits(String namespace, Object release, Consumer<ConfigKey> allowed) {
+    private static List<KeyWrite> edits(String namespace, Object release, Consumer<ConfigKey> allowed) {
         if (!(release instanceof JsonObject lengths)) {
-            throw Problem.badRequest("each of \"releases\" must be an object such as {\"pool.max\": 2, \"old\": null}");
+            throw ProblemException.badRequest(
+                    "each of \"releases\" must be an object such as {\"pool.max\": 2, \"old\": null}");
         }
-        List<Edit> edits = new ArrayList<>();
+        List<KeyWrite> edits = new ArrayList<>();
         long bytes = 0;
         for (String name : lengths.fieldNames()) {
             ConfigKey key = ReleaseBody.key(namespace, name);
@@ -121,18 +130,19 @@ public record PreflightRoutes(HttpLoop loop) {
             if (given instanceof Integer length && length >= 0) {
                 bytes += length;
                 if (length > ReleaseBody.VALUE_BYTES_MAX) {
-                    throw Problem.tooLarge("the value of key '" + name + "' has " + length + " bytes; the limit is "
-                            + ReleaseBody.VALUE_BYTES_MAX);
+                    throw ProblemException.tooLarge("the value of key '" + name + "' has " + length
+                            + " bytes; the limit is " + ReleaseBody.VALUE_BYTES_MAX);
                 } else if (bytes > ReleaseWrite.BYTES_MAX) {
-                    throw Problem.tooLarge(
+                    throw ProblemException.tooLarge(
                             "a release exceeds the limit of " + ReleaseWrite.BYTES_MAX + " bytes; split it");
                 }
                 value = new byte[length];
                 Arrays.fill(value, PLACEHOLDER);
             } else if (given != null) {
-                throw Problem.badRequest("key '" + name + "' must have a length in bytes, or null for a deletion");
+                throw ProblemException.badRequest(
+                        "key '" + name + "' must have a length in bytes, or null for a deletion");
             }
-            edits.add(new Edit(key, value, Condition.NONE));
+            edits.add(new KeyWrite(key, value, Condition.NONE));
         }
         return edits;
     }

@@ -5,13 +5,13 @@ import io.latchkey.server.config.ConfigWrite;
 import io.latchkey.server.config.ConfigWrite.Condition;
 import io.latchkey.server.config.DraftWrite;
 import io.latchkey.server.config.DraftWrite.Seen;
-import io.latchkey.server.config.Edit;
+import io.latchkey.server.config.KeyWrite;
 import io.latchkey.server.config.ReleaseWrite;
 import io.latchkey.server.http.support.ApiRequest;
 import io.latchkey.server.http.support.BodyFields;
-import io.latchkey.server.http.support.Problem;
-import io.latchkey.server.security.authz.Target;
-import io.latchkey.server.security.authz.Verb;
+import io.latchkey.server.http.support.ProblemException;
+import io.latchkey.server.security.authz.Action;
+import io.latchkey.server.security.authz.Resource;
 import io.latchkey.zab.tree.Submission.Note;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -45,7 +45,7 @@ final class ReleaseBody {
 
     /** Throws unless the sender may change a key. */
     static Consumer<ConfigKey> allowed(ApiRequest request) {
-        return key -> request.require(Verb.WRITE, Target.key(key.namespace(), key.key()));
+        return key -> request.require(Action.WRITE, Resource.key(key.namespace(), key.key()));
     }
 
     /** Author and comment of the body, otherwise of the headers. */
@@ -70,11 +70,11 @@ final class ReleaseBody {
     static ConfigWrite release(String namespace, JsonObject body, int noteBytes, Consumer<ConfigKey> allowed) {
         BodyFields.checkFields(body, OF_RELEASE);
         if (!body.containsKey(DRAFTS)) {
-            List<Edit> edits = edits(namespace, body);
+            List<KeyWrite> edits = edits(namespace, body);
             edits.forEach(edit -> allowed.accept(edit.key()));
             return new ReleaseWrite.Publish(edits, noteBytes);
         } else if (body.containsKey("changes")) {
-            throw Problem.badRequest("\"changes\" and \"drafts\" are mutually exclusive");
+            throw ProblemException.badRequest("\"changes\" and \"drafts\" are mutually exclusive");
         }
         Map<ConfigKey, Seen> seen = new LinkedHashMap<>();
         Object drafts = body.getValue(DRAFTS);
@@ -84,7 +84,7 @@ final class ReleaseBody {
                 seen.put(one.key(), one);
             }
         } else if (!Boolean.TRUE.equals(drafts)) {
-            throw Problem.badRequest(
+            throw ProblemException.badRequest(
                     "\"drafts\" must be true (all drafts), an array of keys, or an array of {\"key\", \"version\"}"
                             + " objects");
         }
@@ -108,7 +108,7 @@ final class ReleaseBody {
     /** By key, the versions that somebody has seen before he replaces them; 0 for none. */
     static Map<String, Integer> versions(JsonObject body) {
         if (!(body.getValue(VERSIONS, new JsonObject()) instanceof JsonObject given)) {
-            throw Problem.badRequest("\"versions\" must be an object, for example {\"pool.max\": 7}");
+            throw ProblemException.badRequest("\"versions\" must be an object, for example {\"pool.max\": 7}");
         }
         Map<String, Integer> versions = new HashMap<>();
         for (String key : given.fieldNames()) {
@@ -117,34 +117,34 @@ final class ReleaseBody {
         return versions;
     }
 
-    static List<Edit> edits(String namespace, JsonObject body) {
+    static List<KeyWrite> edits(String namespace, JsonObject body) {
         if (!(body.getValue("changes") instanceof JsonArray changes) || changes.isEmpty()) {
-            throw Problem.badRequest(
+            throw ProblemException.badRequest(
                     "\"changes\" must be a non-empty array, for example {\"changes\": [{\"key\": \"pool.max\","
                             + " \"value\": \"30\"}]}");
         }
-        List<Edit> edits = new ArrayList<>(changes.size());
+        List<KeyWrite> edits = new ArrayList<>(changes.size());
         Set<ConfigKey> seen = new HashSet<>();
         for (Object change : changes) {
             if (!(change instanceof JsonObject json)) {
-                throw Problem.badRequest(
+                throw ProblemException.badRequest(
                         "each element of \"changes\" must be an object such as {\"key\": \"pool.max\", \"value\": \"30\"}");
             }
-            Edit edit = edit(namespace, json);
+            KeyWrite edit = edit(namespace, json);
             if (!seen.add(edit.key())) {
-                throw Problem.badRequest("duplicate key '" + edit.key().key() + "'");
+                throw ProblemException.badRequest("duplicate key '" + edit.key().key() + "'");
             }
             edits.add(edit);
         }
         return edits;
     }
 
-    private static Edit edit(String namespace, JsonObject json) {
+    private static KeyWrite edit(String namespace, JsonObject json) {
         BodyFields.checkFields(json, OF_CHANGE);
         ConfigKey key = key(namespace, BodyFields.text(json, "key"));
         byte[] value = value(key, json);
         int version = BodyFields.number(json, "ifVersion", 0, Integer.MAX_VALUE, 0);
-        return new Edit(
+        return new KeyWrite(
                 key,
                 value,
                 !json.containsKey("ifVersion")
@@ -156,7 +156,7 @@ final class ReleaseBody {
         ConfigKey key = new ConfigKey(namespace, name);
         String problem = key.problem();
         if (problem != null) {
-            throw Problem.badName("invalid key '" + name + "': " + problem);
+            throw ProblemException.badName("invalid key '" + name + "': " + problem);
         }
         return key;
     }
@@ -166,7 +166,7 @@ final class ReleaseBody {
         boolean delete = BodyFields.isTrue(json, "delete");
         int given = (json.containsKey("value") ? 1 : 0) + (json.containsKey("valueBase64") ? 1 : 0) + (delete ? 1 : 0);
         if (given != 1) {
-            throw Problem.badRequest(
+            throw ProblemException.badRequest(
                     "key '" + key.key() + "' must have exactly one of \"value\", \"valueBase64\" and \"delete\": true");
         }
         byte[] value = delete
@@ -175,7 +175,7 @@ final class ReleaseBody {
                         ? BodyFields.text(json, "value", "").getBytes(StandardCharsets.UTF_8)
                         : decoded(key, BodyFields.text(json, "valueBase64", ""));
         if (value != null && value.length > VALUE_BYTES_MAX) {
-            throw Problem.tooLarge("the value of key '" + key.key() + "' is " + value.length
+            throw ProblemException.tooLarge("the value of key '" + key.key() + "' is " + value.length
                     + " bytes, which exceeds the limit of " + VALUE_BYTES_MAX + " bytes");
         }
         return value;
@@ -185,7 +185,7 @@ final class ReleaseBody {
         try {
             return Base64.getDecoder().decode(base64);
         } catch (IllegalArgumentException e) {
-            throw Problem.badRequest("\"valueBase64\" of key '" + key.key() + "' is not valid Base64");
+            throw ProblemException.badRequest("\"valueBase64\" of key '" + key.key() + "' is not valid Base64");
         }
     }
 }

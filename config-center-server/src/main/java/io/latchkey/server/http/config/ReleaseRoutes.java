@@ -2,33 +2,33 @@ package io.latchkey.server.http.config;
 
 import static io.vertx.core.http.HttpMethod.POST;
 
-import io.latchkey.server.audit.Overriding;
+import io.latchkey.server.audit.ReviewBypassWrite;
 import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.ConfigWrite;
 import io.latchkey.server.config.ConfigWriter;
 import io.latchkey.server.config.DraftWrite;
 import io.latchkey.server.config.KeyChange;
-import io.latchkey.server.config.Past;
-import io.latchkey.server.config.Past.Moment;
+import io.latchkey.server.config.PointInTimeView;
+import io.latchkey.server.config.PointInTimeView.Moment;
 import io.latchkey.server.config.Release;
 import io.latchkey.server.config.ReleaseSplitter;
+import io.latchkey.server.config.ReleaseStore;
 import io.latchkey.server.config.ReleaseWrite;
-import io.latchkey.server.config.Releases;
-import io.latchkey.server.delivery.GrayReleases;
+import io.latchkey.server.delivery.GrayReleaseStore;
 import io.latchkey.server.delivery.GrayWrite.GrayDrafts;
+import io.latchkey.server.http.support.ApiJson;
 import io.latchkey.server.http.support.ApiRequest;
+import io.latchkey.server.http.support.ApiResponse;
+import io.latchkey.server.http.support.AuthenticatedCaller;
 import io.latchkey.server.http.support.BodyFields;
-import io.latchkey.server.http.support.Content;
 import io.latchkey.server.http.support.Endpoint;
-import io.latchkey.server.http.support.HttpLoop;
-import io.latchkey.server.http.support.Json;
-import io.latchkey.server.http.support.Need;
-import io.latchkey.server.http.support.Problem;
-import io.latchkey.server.http.support.Reply;
-import io.latchkey.server.http.support.Visitor;
-import io.latchkey.server.security.authz.Target;
-import io.latchkey.server.security.authz.Verb;
+import io.latchkey.server.http.support.HttpLoopContext;
+import io.latchkey.server.http.support.ProblemException;
+import io.latchkey.server.http.support.RequestBodyType;
+import io.latchkey.server.http.support.RequiredPermission;
+import io.latchkey.server.security.authz.Action;
+import io.latchkey.server.security.authz.Resource;
 import io.latchkey.zab.tree.Submission.Note;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -37,7 +37,7 @@ import java.util.Map;
 import java.util.Set;
 
 /** Releases: what was changed together in a namespace. */
-public record ReleaseRoutes(HttpLoop loop) {
+public record ReleaseRoutes(HttpLoopContext loop) {
     private static final String RELEASES = ConfigRoutes.NAMESPACE + "/releases";
     private static final String RELEASE = RELEASES + "/{release}";
     private static final String SPLIT = "split";
@@ -46,12 +46,16 @@ public record ReleaseRoutes(HttpLoop loop) {
 
     public List<Endpoint> endpoints() {
         return List.of(
-                Endpoint.read(RELEASES, Need.someKeys(), this::list, "limit", "before"),
-                Endpoint.of(POST, RELEASES, Need.someKeys(Verb.WRITE), this::publish)
-                        .taking(Content.VALUES),
-                Endpoint.read(RELEASE, Need.someKeys(), this::get),
-                Endpoint.of(POST, RELEASE + "/undo", Need.someKeys(Verb.WRITE), this::undo),
-                Endpoint.of(POST, ConfigRoutes.NAMESPACE + "/restore", Need.someKeys(Verb.WRITE), this::restore));
+                Endpoint.read(RELEASES, RequiredPermission.someKeys(), this::list, "limit", "before"),
+                Endpoint.of(POST, RELEASES, RequiredPermission.someKeys(Action.WRITE), this::publish)
+                        .taking(RequestBodyType.VALUES),
+                Endpoint.read(RELEASE, RequiredPermission.someKeys(), this::get),
+                Endpoint.of(POST, RELEASE + "/undo", RequiredPermission.someKeys(Action.WRITE), this::undo),
+                Endpoint.of(
+                        POST,
+                        ConfigRoutes.NAMESPACE + "/restore",
+                        RequiredPermission.someKeys(Action.WRITE),
+                        this::restore));
     }
 
     private void list(ApiRequest request) {
@@ -60,15 +64,15 @@ public record ReleaseRoutes(HttpLoop loop) {
         int before = request.query("before", Integer.MAX_VALUE, 1, Integer.MAX_VALUE);
         loop.survey(request, tree -> {
             ConfigTree center = new ConfigTree(tree);
-            Releases releases = Releases.of(tree, namespace);
+            ReleaseStore releases = ReleaseStore.of(tree, namespace);
             if (releases.newest() == 0 && !center.hasNamespace(namespace)) {
                 throw ConfigRoutes.noNamespace(namespace);
             }
             ReleaseJson json = new ReleaseJson(center, namespace, request.visitor());
             List<Release> page = releases.before(before, limit + 1, json::isShown);
-            JsonArray listed = Json.array(page.stream().limit(limit), release -> json.summary(release));
+            JsonArray listed = ApiJson.array(page.stream().limit(limit), release -> json.summary(release));
             JsonObject answer = new JsonObject().put("releases", listed);
-            return Reply.ok(
+            return ApiResponse.ok(
                     page.size() > limit ? answer.put("next", page.get(limit - 1).number()) : answer);
         });
     }
@@ -78,12 +82,12 @@ public record ReleaseRoutes(HttpLoop loop) {
         int number = request.number("release", "the release number");
         loop.survey(request, tree -> {
             ReleaseJson json = new ReleaseJson(new ConfigTree(tree), namespace, request.visitor());
-            Release release = Past.find(Releases.of(tree, namespace), namespace, number);
+            Release release = PointInTimeView.find(ReleaseStore.of(tree, namespace), namespace, number);
             if (!json.isShown(release)) {
-                throw Problem.notAllowed(
+                throw ProblemException.notAllowed(
                         "permission denied: you cannot read any key that release " + number + " changed");
             }
-            return Reply.ok(json.whole(release));
+            return ApiResponse.ok(json.whole(release));
         });
     }
 
@@ -106,8 +110,8 @@ public record ReleaseRoutes(HttpLoop loop) {
                         },
                         false)
                 .compose(wish -> wish.dryRun()
-                        ? new ConfigChanges(loop).rehearse(request, wish.write(), unreleased(namespace))
-                        : new ConfigChanges(loop)
+                        ? new ConfigWriteService(loop).rehearse(request, wish.write(), unreleased(namespace))
+                        : new ConfigWriteService(loop)
                                 .publish(
                                         request,
                                         wish.write(),
@@ -116,14 +120,14 @@ public record ReleaseRoutes(HttpLoop loop) {
     }
 
     /** The release that was made, or the gray release that was started. */
-    private static Reply published(ApiRequest request, String namespace, ConfigWriter.Done done) {
+    private static ApiResponse published(ApiRequest request, String namespace, ConfigWriter.Done done) {
         long zxid = done.after().tree().zxid();
         if (done.before().tree().zxid() == zxid
-                || GrayReleases.changedAt(done.after().tree(), namespace) != zxid) {
+                || GrayReleaseStore.changedAt(done.after().tree(), namespace) != zxid) {
             return released(request, namespace, done);
         }
         int gray = GrayRoutes.newest(done, namespace).number();
-        return Reply.ok(unreleased(namespace).put("gray", gray));
+        return ApiResponse.ok(unreleased(namespace).put("gray", gray));
     }
 
     private record Wish(Note note, ConfigWrite write, boolean dryRun) {}
@@ -138,23 +142,23 @@ public record ReleaseRoutes(HttpLoop loop) {
             return write;
         }
         String namespace = request.namespace();
-        request.require(Verb.ADMINISTER, Target.namespace(namespace));
+        request.require(Action.ADMINISTER, Resource.namespace(namespace));
         if (note.comment().isBlank()) {
-            throw Problem.badRequest("bypassing review requires a reason in \"comment\" (CLI: -m)");
+            throw ProblemException.badRequest("bypassing review requires a reason in \"comment\" (CLI: -m)");
         }
-        return new Overriding(write, namespace, request.visitor().provenance(), note.comment());
+        return new ReviewBypassWrite(write, namespace, request.visitor().provenance(), note.comment());
     }
 
     /** The release that was made; if all was as wished already, there is none. */
-    static Reply released(ApiRequest request, String namespace, ConfigWriter.Done done) {
-        Releases releases = Releases.of(done.after().tree(), namespace);
+    static ApiResponse released(ApiRequest request, String namespace, ConfigWriter.Done done) {
+        ReleaseStore releases = ReleaseStore.of(done.after().tree(), namespace);
         Release newest = releases.get(releases.newest());
         long zxid = done.after().tree().zxid();
         if (newest == null || newest.zxid() != zxid || done.before().tree().zxid() == zxid) {
-            return Reply.ok(unreleased(namespace));
+            return ApiResponse.ok(unreleased(namespace));
         }
         ReleaseJson json = new ReleaseJson(done.after(), namespace, request.visitor());
-        return new Reply(201, Map.of(), json.summary(newest));
+        return new ApiResponse(201, Map.of(), json.summary(newest));
     }
 
     private void undo(ApiRequest request) {
@@ -170,43 +174,44 @@ public record ReleaseRoutes(HttpLoop loop) {
                 ReleaseBody.bytes(ReleaseBody.note(request, body)),
                 ReleaseBody.allowed(request),
                 splitter);
-        new ConfigChanges(loop).answer(request, body, write, done -> rolledBack(request, done, splitter));
+        new ConfigWriteService(loop).answer(request, body, write, done -> rolledBack(request, done, splitter));
     }
 
-    private static Reply rolledBack(ApiRequest request, ConfigWriter.Done done, ReleaseSplitter splitter) {
-        Reply reply = released(request, request.namespace(), done);
+    private static ApiResponse rolledBack(ApiRequest request, ConfigWriter.Done done, ReleaseSplitter splitter) {
+        ApiResponse reply = released(request, request.namespace(), done);
         return splitter.isComplete() || reply.body() == null
                 ? reply
-                : new Reply(reply.status(), reply.headers(), new JsonObject(reply.body()).put("more", true));
+                : new ApiResponse(reply.status(), reply.headers(), new JsonObject(reply.body()).put("more", true));
     }
 
     private void restore(ApiRequest request) {
         JsonObject body = request.json(Set.of(
                 ReleaseBody.AUTHOR,
                 ReleaseBody.COMMENT,
-                PastRoutes.AT,
+                PointInTimeRoutes.AT,
                 ReleaseBody.OVERRIDE,
                 ReleaseBody.VERSIONS,
                 SPLIT));
-        Moment moment = PastRoutes.moment(loop, BodyFields.text(body, PastRoutes.AT));
+        Moment moment = PointInTimeRoutes.moment(loop, BodyFields.text(body, PointInTimeRoutes.AT));
         Map<String, Integer> seen = ReleaseBody.versions(body);
         if (body.containsKey(ReleaseBody.VERSIONS) && seen.isEmpty()) {
-            throw Problem.badRequest("\"versions\" must contain at least one key; omit it to restore all keys");
+            throw ProblemException.badRequest(
+                    "\"versions\" must contain at least one key; omit it to restore all keys");
         }
         ReleaseSplitter splitter = new ReleaseSplitter(BodyFields.isTrue(body, SPLIT));
         if (BodyFields.isTrue(body, SPLIT) && !seen.isEmpty()) {
-            throw Problem.badRequest(
+            throw ProblemException.badRequest(
                     "\"split\" cannot be combined with \"versions\"; send fewer keys per request instead");
         }
         seen.keySet().forEach(key -> ReleaseBody.key(request.namespace(), key));
         int bytes = ReleaseBody.bytes(ReleaseBody.note(request, body));
         ConfigWrite write = new ReleaseWrite.GoBack(
                 request.namespace(), moment, seen, bytes, ReleaseBody.allowed(request), splitter);
-        new ConfigChanges(loop).answer(request, body, write, done -> rolledBack(request, done, splitter));
+        new ConfigWriteService(loop).answer(request, body, write, done -> rolledBack(request, done, splitter));
     }
 
     /** The JSON form of releases: each reader sees only the keys that he may read. */
-    private record ReleaseJson(ConfigTree center, String namespace, Visitor visitor) {
+    private record ReleaseJson(ConfigTree center, String namespace, AuthenticatedCaller visitor) {
         private static final int KEYS_IN_LIST = 20;
 
         /** Whether there is something in it that the visitor may read. */
@@ -225,14 +230,14 @@ public record ReleaseRoutes(HttpLoop loop) {
         /** The first keys alone; {@code changed} tells how many there are. */
         JsonObject summary(Release release) {
             List<Release.Item> items = shown(release);
-            JsonArray keys = Json.array(items.stream().limit(KEYS_IN_LIST), item -> change(item));
+            JsonArray keys = ApiJson.array(items.stream().limit(KEYS_IN_LIST), item -> change(item));
             return head(release, items.size()).put("changes", keys);
         }
 
         /** With the values before and after. */
         JsonObject whole(Release release) {
             List<Release.Item> items = shown(release);
-            JsonArray keys = Json.array(
+            JsonArray keys = ApiJson.array(
                     items,
                     item -> change(item)
                             .put("before", value(item, item.before(), item.before() == 0))
@@ -248,7 +253,7 @@ public record ReleaseRoutes(HttpLoop loop) {
                     .put("author", release.author())
                     .put("comment", release.comment())
                     .put("timeMs", release.timeMs())
-                    .put("zxid", Json.zxid(release.zxid()))
+                    .put("zxid", ApiJson.zxid(release.zxid()))
                     .put("changed", changed + release.unnamed());
             release.reviewers().addTo(json);
             return release.restores() == 0 ? json : json.put("restores", release.restores());
@@ -265,7 +270,7 @@ public record ReleaseRoutes(HttpLoop loop) {
         private JsonObject value(Release.Item item, int version, boolean absent) {
             KeyChange stored = center.revision(new ConfigKey(namespace, item.key()), version);
             JsonObject json = new JsonObject().put("version", version).put("kept", absent || stored != null);
-            return Json.putBytes(json, "value", stored == null ? null : stored.value());
+            return ApiJson.putBytes(json, "value", stored == null ? null : stored.value());
         }
     }
 }

@@ -3,15 +3,15 @@ package io.latchkey.server.http.config;
 import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.KeyScan;
 import io.latchkey.server.config.KeyScan.KeySearch;
+import io.latchkey.server.http.support.ApiJson;
 import io.latchkey.server.http.support.ApiRequest;
+import io.latchkey.server.http.support.ApiResponse;
+import io.latchkey.server.http.support.AuthenticatedCaller;
 import io.latchkey.server.http.support.Endpoint;
-import io.latchkey.server.http.support.HttpLoop;
-import io.latchkey.server.http.support.Json;
-import io.latchkey.server.http.support.Need;
-import io.latchkey.server.http.support.Problem;
-import io.latchkey.server.http.support.Reply;
-import io.latchkey.server.http.support.Visitor;
-import io.latchkey.server.security.authz.Target;
+import io.latchkey.server.http.support.HttpLoopContext;
+import io.latchkey.server.http.support.ProblemException;
+import io.latchkey.server.http.support.RequiredPermission;
+import io.latchkey.server.security.authz.Resource;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -30,37 +30,38 @@ public final class SearchRoutes {
     /** Of this event loop, at a time. */
     private static final int SEARCHES_MAX = 2;
 
-    private final HttpLoop loop;
+    private final HttpLoopContext loop;
     private final LongSupplier nanoClock;
     private final AtomicInteger running = new AtomicInteger();
 
-    public SearchRoutes(HttpLoop loop) {
+    public SearchRoutes(HttpLoopContext loop) {
         this(loop, System::nanoTime);
     }
 
     /** @param nanoClock as {@link System#nanoTime} */
-    SearchRoutes(HttpLoop loop, LongSupplier nanoClock) {
+    SearchRoutes(HttpLoopContext loop, LongSupplier nanoClock) {
         this.loop = loop;
         this.nanoClock = nanoClock;
     }
 
     public List<Endpoint> endpoints() {
-        return List.of(Endpoint.read("/api/v1/search", Need.SIGNED_IN, this::search, "q", "limit", "after"));
+        return List.of(
+                Endpoint.read("/api/v1/search", RequiredPermission.SIGNED_IN, this::search, "q", "limit", "after"));
     }
 
     private void search(ApiRequest request) {
         String query = Objects.requireNonNullElse(request.query("q"), "");
         if (query.isBlank() || query.length() > QUERY_MAX) {
-            throw Problem.badRequest(
+            throw ProblemException.badRequest(
                     "query parameter q must contain search terms of at most " + QUERY_MAX + " characters");
         }
         int limit = request.query("limit", RESULTS, 1, RESULTS_MAX);
         String after = Objects.requireNonNullElse(request.query("after"), "");
         if (running.get() >= SEARCHES_MAX) {
-            throw Problem.overloaded("too many searches are in progress; retry shortly");
+            throw ProblemException.overloaded("too many searches are in progress; retry shortly");
         }
         KeySearch search = new KeySearch(query);
-        Visitor visitor = request.visitor();
+        AuthenticatedCaller visitor = request.visitor();
         loop.survey(request, tree -> {
             running.incrementAndGet();
             try {
@@ -73,8 +74,8 @@ public final class SearchRoutes {
                 KeyScan.Page page = scan.find(search, limit, after);
                 page.found()
                         .forEach(found -> loop.noteRead(
-                                tree, Target.path(found.entry().key().path()), true, visitor));
-                return Reply.ok(json(page));
+                                tree, Resource.path(found.entry().key().path()), true, visitor));
+                return ApiResponse.ok(json(page));
             } finally {
                 running.decrementAndGet();
             }
@@ -82,9 +83,9 @@ public final class SearchRoutes {
     }
 
     private static JsonObject json(KeyScan.Page page) {
-        JsonArray found = Json.array(
+        JsonArray found = ApiJson.array(
                 page.found(),
-                match -> Json.change(match.entry().key(), match.entry().newest())
+                match -> ApiJson.change(match.entry().key(), match.entry().newest())
                         .put("line", match.line())
                         .put("text", match.text()));
         JsonObject answer = new JsonObject().put("found", found);

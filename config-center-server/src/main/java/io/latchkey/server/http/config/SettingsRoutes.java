@@ -7,21 +7,21 @@ import io.latchkey.server.config.ConfigWrite;
 import io.latchkey.server.config.DraftWrite;
 import io.latchkey.server.config.FormatSettings;
 import io.latchkey.server.config.FormatSettings.CheckLevel;
+import io.latchkey.server.config.FormatSettingsWrite;
+import io.latchkey.server.config.JsonSchemaLinter;
 import io.latchkey.server.config.NamespaceSettings;
-import io.latchkey.server.config.SchemaText;
-import io.latchkey.server.config.SetFormats;
 import io.latchkey.server.config.ValueFormat;
 import io.latchkey.server.http.support.ApiRequest;
+import io.latchkey.server.http.support.ApiResponse;
 import io.latchkey.server.http.support.BodyFields;
-import io.latchkey.server.http.support.Content;
 import io.latchkey.server.http.support.Endpoint;
-import io.latchkey.server.http.support.HttpLoop;
-import io.latchkey.server.http.support.Need;
-import io.latchkey.server.http.support.Problem;
-import io.latchkey.server.http.support.Reply;
+import io.latchkey.server.http.support.HttpLoopContext;
+import io.latchkey.server.http.support.ProblemException;
+import io.latchkey.server.http.support.RequestBodyType;
+import io.latchkey.server.http.support.RequiredPermission;
 import io.latchkey.server.membership.Feature;
-import io.latchkey.server.security.authz.Target;
-import io.latchkey.server.security.authz.Verb;
+import io.latchkey.server.security.authz.Action;
+import io.latchkey.server.security.authz.Resource;
 import io.vertx.core.json.JsonObject;
 import java.util.HashMap;
 import java.util.List;
@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * What the people of a namespace have decided about it: its description, reviews, how much history is kept, what its
  * keys hold, and what happens to other values.
  */
-public record SettingsRoutes(HttpLoop loop) {
+public record SettingsRoutes(HttpLoopContext loop) {
     private static final String SETTINGS = ConfigRoutes.NAMESPACE + "/settings";
     private static final String FORMATS = ConfigRoutes.NAMESPACE + "/formats";
     private static final String CHECK = "check";
@@ -55,17 +55,17 @@ public record SettingsRoutes(HttpLoop loop) {
 
     public List<Endpoint> endpoints() {
         return List.of(
-                Endpoint.read(SETTINGS, Need.someKeys(), this::get),
-                Endpoint.of(PUT, SETTINGS, Need.namespace(Verb.ADMINISTER), this::set)
-                        .taking(Content.JSON),
-                Endpoint.read(FORMATS, Need.namespace(Verb.READ), this::getFormats),
-                Endpoint.of(PUT, FORMATS, Need.namespace(Verb.ADMINISTER), this::setFormats)
-                        .taking(Content.JSON));
+                Endpoint.read(SETTINGS, RequiredPermission.someKeys(), this::get),
+                Endpoint.of(PUT, SETTINGS, RequiredPermission.namespace(Action.ADMINISTER), this::set)
+                        .taking(RequestBodyType.JSON),
+                Endpoint.read(FORMATS, RequiredPermission.namespace(Action.READ), this::getFormats),
+                Endpoint.of(PUT, FORMATS, RequiredPermission.namespace(Action.ADMINISTER), this::setFormats)
+                        .taking(RequestBodyType.JSON));
     }
 
     private void get(ApiRequest request) {
         String namespace = request.namespace();
-        loop.read(request, tree -> Reply.ok(json(request, ConfigRoutes.center(tree, namespace))));
+        loop.read(request, tree -> ApiResponse.ok(json(request, ConfigRoutes.center(tree, namespace))));
     }
 
     /** With the version by which a change says what it replaces, and why there are reviews if others ask for them. */
@@ -78,7 +78,7 @@ public record SettingsRoutes(HttpLoop loop) {
         if (because == null || because.equals(namespace)) {
             return json;
         }
-        boolean known = request.visitor().seesSomeOf(Target.namespace(because));
+        boolean known = request.visitor().seesSomeOf(Resource.namespace(because));
         return json.put(BECAUSE_OF, known ? because : "another namespace");
     }
 
@@ -87,14 +87,14 @@ public record SettingsRoutes(HttpLoop loop) {
         JsonObject body = request.json(FIELDS);
         String description = BodyFields.text(body, "description", "");
         if (description.length() > DESCRIPTION_MAX) {
-            throw Problem.badRequest("the description must not exceed " + DESCRIPTION_MAX + " characters");
+            throw ProblemException.badRequest("the description must not exceed " + DESCRIPTION_MAX + " characters");
         } else if (!NamespaceSettings.COLORS.contains(BodyFields.text(body, "color", ""))) {
-            throw Problem.badRequest("\"color\" must be empty or one of "
+            throw ProblemException.badRequest("\"color\" must be empty or one of "
                     + String.join(", ", NamespaceSettings.COLORS.subList(1, NamespaceSettings.COLORS.size())));
         }
         Boolean review = wish(body, "review");
         if (Boolean.TRUE.equals(review) && !request.visitor().isSignedIn()) {
-            throw Problem.conflict(
+            throw ProblemException.conflict(
                     "reviews require authentication to distinguish author and approver; create users and sign in first");
         }
         if (Boolean.TRUE.equals(review)
@@ -126,7 +126,7 @@ public record SettingsRoutes(HttpLoop loop) {
                 wish(body, "reviewOverlays"),
                 BodyFields.seen(body),
                 ReleaseBody.overrides(body) ? null : program ? "" : DraftRoutes.person(request.visitor()));
-        new ConfigChanges(loop).answer(request, body, write, done -> Reply.ok(json(request, done.after())));
+        new ConfigWriteService(loop).answer(request, body, write, done -> ApiResponse.ok(json(request, done.after())));
     }
 
     private static @Nullable Boolean wish(JsonObject body, String field) {
@@ -137,7 +137,7 @@ public record SettingsRoutes(HttpLoop loop) {
 
     private void getFormats(ApiRequest request) {
         String namespace = request.namespace();
-        loop.read(request, tree -> Reply.ok(formats(ConfigRoutes.center(tree, namespace), namespace)));
+        loop.read(request, tree -> ApiResponse.ok(formats(ConfigRoutes.center(tree, namespace), namespace)));
     }
 
     private static JsonObject formats(ConfigTree center, String namespace) {
@@ -156,23 +156,25 @@ public record SettingsRoutes(HttpLoop loop) {
 
     private void setFormats(ApiRequest request) {
         JsonObject body = request.json(Set.of(VERSION, CHECK, KEYS));
-        ConfigWrite write = new SetFormats(request.namespace(), formats(body), BodyFields.seen(body));
-        new ConfigChanges(loop).answer(request, write, done -> Reply.ok(formats(done.after(), request.namespace())));
+        ConfigWrite write = new FormatSettingsWrite(request.namespace(), formats(body), BodyFields.seen(body));
+        new ConfigWriteService(loop)
+                .answer(request, write, done -> ApiResponse.ok(formats(done.after(), request.namespace())));
     }
 
     private static FormatSettings formats(JsonObject body) {
         CheckLevel check = CheckLevel.named(BodyFields.text(body, CHECK, CheckLevel.WARN.word()));
         if (check == null) {
-            throw Problem.badRequest("\"check\" must be warn, refuse or everywhere");
+            throw ProblemException.badRequest("\"check\" must be warn, refuse or everywhere");
         }
         if (!(body.getValue(KEYS, new JsonObject()) instanceof JsonObject keys)) {
-            throw Problem.badRequest("\"keys\" must be an object, for example {\"teams/*\": {\"format\": \"yaml\"}}");
+            throw ProblemException.badRequest(
+                    "\"keys\" must be an object, for example {\"teams/*\": {\"format\": \"yaml\"}}");
         }
         Map<String, ValueFormat> formats = new HashMap<>();
         Map<String, JsonObject> schemas = new HashMap<>();
         for (String name : keys.fieldNames()) {
             if (!(keys.getValue(name) instanceof JsonObject one) || one.isEmpty()) {
-                throw Problem.badRequest("'" + name + "' must have a \"format\" or a \"schema\"");
+                throw ProblemException.badRequest("'" + name + "' must have a \"format\" or a \"schema\"");
             }
             BodyFields.checkFields(one, Set.of(FORMAT, SCHEMA));
             if (one.containsKey(FORMAT)) {
@@ -188,16 +190,17 @@ public record SettingsRoutes(HttpLoop loop) {
     private static ValueFormat format(String word) {
         ValueFormat format = ValueFormat.named(word);
         if (format == null) {
-            throw Problem.badRequest(
+            throw ProblemException.badRequest(
                     "unknown format '" + word + "': must be properties, yaml, json, toml, xml, text or any");
         }
         return format;
     }
 
     private static JsonObject schema(String name, Object given) {
-        String problem = given instanceof JsonObject schema ? SchemaText.problem(schema) : "must be a JSON object";
+        String problem =
+                given instanceof JsonObject schema ? JsonSchemaLinter.problem(schema) : "must be a JSON object";
         if (problem != null) {
-            throw Problem.badRequest("invalid schema for '" + name + "': " + problem);
+            throw ProblemException.badRequest("invalid schema for '" + name + "': " + problem);
         }
         return (JsonObject) given;
     }

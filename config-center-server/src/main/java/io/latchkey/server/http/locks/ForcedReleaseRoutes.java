@@ -2,26 +2,26 @@ package io.latchkey.server.http.locks;
 
 import static io.vertx.core.http.HttpMethod.POST;
 
+import io.latchkey.server.http.support.ApiJson;
 import io.latchkey.server.http.support.ApiRequest;
+import io.latchkey.server.http.support.ApiResponse;
 import io.latchkey.server.http.support.BodyFields;
 import io.latchkey.server.http.support.Endpoint;
-import io.latchkey.server.http.support.HttpLoop;
-import io.latchkey.server.http.support.Json;
-import io.latchkey.server.http.support.Need;
-import io.latchkey.server.http.support.Problem;
-import io.latchkey.server.http.support.Reply;
+import io.latchkey.server.http.support.HttpLoopContext;
+import io.latchkey.server.http.support.ProblemException;
+import io.latchkey.server.http.support.RequiredPermission;
 import io.latchkey.server.lock.ForcedReleases;
 import io.latchkey.server.lock.ForcedReleases.ForcedRelease;
-import io.latchkey.server.lock.LockInspection;
-import io.latchkey.server.security.authz.Target;
-import io.latchkey.server.security.authz.Verb;
+import io.latchkey.server.lock.LockInspector;
+import io.latchkey.server.security.authz.Action;
+import io.latchkey.server.security.authz.Resource;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Set;
 
 /** Takes locks away from their holders, and shows who has done that. */
-public record ForcedReleaseRoutes(HttpLoop loop) {
+public record ForcedReleaseRoutes(HttpLoopContext loop) {
     private static final String ADDRESS = "/api/v1/locks/forced-releases";
     private static final String LIMIT = "limit";
     private static final int LIMIT_DEFAULT = 100;
@@ -30,32 +30,32 @@ public record ForcedReleaseRoutes(HttpLoop loop) {
 
     public List<Endpoint> endpoints() {
         return List.of(
-                Endpoint.read(ADDRESS, Need.locks(Verb.READ), this::list, LIMIT),
-                Endpoint.of(POST, ADDRESS, Need.inside(Verb.ADMINISTER), this::release)
+                Endpoint.read(ADDRESS, RequiredPermission.locks(Action.READ), this::list, LIMIT),
+                Endpoint.of(POST, ADDRESS, RequiredPermission.inside(Action.ADMINISTER), this::release)
                         .forAdministrators());
     }
 
     private void list(ApiRequest request) {
         int limit = request.query(LIMIT, LIMIT_DEFAULT, 1, ForcedReleases.KEPT_MAX);
         loop.read(request, tree -> {
-            JsonArray array = Json.array(
+            JsonArray array = ApiJson.array(
                     ForcedReleases.newest(tree, limit).stream()
                             .filter(done ->
                                     request.visitor().reads(done.what().order().path())),
                     done -> json(done));
-            return Reply.ok(new JsonObject().put("forcedReleases", array));
+            return ApiResponse.ok(new JsonObject().put("forcedReleases", array));
         });
     }
 
     private void release(ApiRequest request) {
         ForcedReleases.Order order = order(request);
-        request.require(Verb.ADMINISTER, Target.path(order.path()));
+        request.require(Action.ADMINISTER, Resource.path(order.path()));
         loop.serving();
         request.answer(loop.timed(new ForcedReleases(loop.view())
                         .perform(order, request.visitor().caller()))
                 .map(done -> {
                     loop.reads().show(done.zxid());
-                    return Reply.ok(json(done));
+                    return ApiResponse.ok(json(done));
                 }));
     }
 
@@ -63,7 +63,8 @@ public record ForcedReleaseRoutes(HttpLoop loop) {
         JsonObject json = request.json(FIELDS);
         String reason = BodyFields.text(json, "reason").strip();
         if (reason.isEmpty() || reason.length() > REASON_MAX) {
-            throw Problem.badRequest("\"reason\" is required and must have 1 to " + REASON_MAX + " characters");
+            throw ProblemException.badRequest(
+                    "\"reason\" is required and must have 1 to " + REASON_MAX + " characters");
         }
         return new ForcedReleases.Order(
                 BodyFields.text(json, "path"),
@@ -78,8 +79,8 @@ public record ForcedReleaseRoutes(HttpLoop loop) {
     private static String author(ApiRequest request) {
         String author = request.note(0).author().strip();
         if (author.isEmpty()) {
-            throw Problem.badRequest("a forced release must have an author; send your name in the " + ApiRequest.AUTHOR
-                    + " header, as percent-encoded UTF-8");
+            throw ProblemException.badRequest("a forced release must have an author; send your name in the "
+                    + ApiRequest.AUTHOR + " header, as percent-encoded UTF-8");
         }
         return author;
     }
@@ -88,16 +89,16 @@ public record ForcedReleaseRoutes(HttpLoop loop) {
         ForcedRelease what = done.what();
         return new JsonObject()
                 .put("path", what.order().path())
-                .put("name", LockInspection.name(what.order().path()))
+                .put("name", LockInspector.name(what.order().path()))
                 .put("entry", what.order().entry())
-                .put("token", Json.zxid(what.order().token()))
-                .put("session", Json.session(what.session()))
+                .put("token", ApiJson.zxid(what.order().token()))
+                .put("session", ApiJson.session(what.session()))
                 .put("owner", what.owner())
                 .put("held", what.held())
                 .put("author", what.order().author())
                 .put("from", what.order().from())
                 .put("reason", what.order().reason())
-                .put("zxid", Json.zxid(done.zxid()))
+                .put("zxid", ApiJson.zxid(done.zxid()))
                 .put("timeMs", done.timeMs());
     }
 }

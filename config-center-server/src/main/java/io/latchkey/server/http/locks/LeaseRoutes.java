@@ -7,18 +7,18 @@ import static io.vertx.core.http.HttpMethod.PUT;
 import io.latchkey.protocol.EntryName;
 import io.latchkey.protocol.ErrorCode;
 import io.latchkey.protocol.ZPath;
+import io.latchkey.server.http.support.ApiJson;
 import io.latchkey.server.http.support.ApiRequest;
+import io.latchkey.server.http.support.ApiResponse;
 import io.latchkey.server.http.support.BodyFields;
 import io.latchkey.server.http.support.Endpoint;
-import io.latchkey.server.http.support.HttpLoop;
-import io.latchkey.server.http.support.Json;
-import io.latchkey.server.http.support.Need;
-import io.latchkey.server.http.support.Problem;
-import io.latchkey.server.http.support.Reply;
+import io.latchkey.server.http.support.HttpLoopContext;
+import io.latchkey.server.http.support.ProblemException;
+import io.latchkey.server.http.support.RequiredPermission;
 import io.latchkey.server.lock.LeaseCredentials;
 import io.latchkey.server.lock.LeaseService;
-import io.latchkey.server.lock.LockInspection;
-import io.latchkey.server.security.authz.Verb;
+import io.latchkey.server.lock.LockInspector;
+import io.latchkey.server.security.authz.Action;
 import io.latchkey.zab.runtime.ZabServer.Committed;
 import io.latchkey.zab.tree.Caller;
 import io.latchkey.zab.tree.DataTree;
@@ -35,7 +35,7 @@ import java.util.Map;
 import java.util.Set;
 
 /** Makes leases, keeps them alive, shows them, ends them. */
-public record LeaseRoutes(HttpLoop loop) {
+public record LeaseRoutes(HttpLoopContext loop) {
     private static final String LEASES = "/api/v1/leases";
     private static final String LEASE = LEASES + "/{lease}";
     private static final Set<String> FIELDS = Set.of("ttlMs");
@@ -45,10 +45,11 @@ public record LeaseRoutes(HttpLoop loop) {
 
     public List<Endpoint> endpoints() {
         return List.of(
-                Endpoint.of(POST, LEASES, Need.someLocks(Verb.LOCK), this::open),
-                Endpoint.read(LEASE, Need.SIGNED_IN, this::show),
-                Endpoint.of(DELETE, LEASE, Need.SIGNED_IN, this::end).asEssential(),
-                Endpoint.of(PUT, LEASE + "/keep-alive", Need.SIGNED_IN, this::keepAlive)
+                Endpoint.of(POST, LEASES, RequiredPermission.someLocks(Action.LOCK), this::open),
+                Endpoint.read(LEASE, RequiredPermission.SIGNED_IN, this::show),
+                Endpoint.of(DELETE, LEASE, RequiredPermission.SIGNED_IN, this::end)
+                        .asEssential(),
+                Endpoint.of(PUT, LEASE + "/keep-alive", RequiredPermission.SIGNED_IN, this::keepAlive)
                         .asEssential());
     }
 
@@ -60,13 +61,14 @@ public record LeaseRoutes(HttpLoop loop) {
         request.answer(open(ttlMs, 1));
     }
 
-    private Future<Reply> open(int ttlMs, int tries) {
+    private Future<ApiResponse> open(int ttlMs, int tries) {
         LeaseCredentials lease = loop.dependencies().leases().next();
         Request wish = new Request.OpenSession(lease.sessionId(), lease.password(), ttlMs);
         return loop.submit(Submission.ofServer(wish)).compose(committed -> {
             if (committed.result() instanceof Result.Failed failed) {
                 if (failed.why() == ErrorCode.QUOTA_EXCEEDED) {
-                    throw Problem.overloaded("the memory for sessions and locks is exhausted; see 'latchkey memory'");
+                    throw ProblemException.overloaded(
+                            "the memory for sessions and locks is exhausted; see 'latchkey memory'");
                 }
                 return tries < TRIES_MAX
                         ? open(ttlMs, tries + 1)
@@ -74,9 +76,9 @@ public record LeaseRoutes(HttpLoop loop) {
             }
             JsonObject json = new JsonObject()
                     .put("lease", lease.encode())
-                    .put("session", Json.session(lease.sessionId()))
+                    .put("session", ApiJson.session(lease.sessionId()))
                     .put("ttlMs", ttlMs);
-            return Future.succeededFuture(new Reply(201, Map.of(), json));
+            return Future.succeededFuture(new ApiResponse(201, Map.of(), json));
         });
     }
 
@@ -96,7 +98,7 @@ public record LeaseRoutes(HttpLoop loop) {
 
     private void end(ApiRequest request) {
         LeaseCredentials lease = request.lease();
-        Future<Reply> ended = new LeaseSessions(loop)
+        Future<ApiResponse> ended = new LeaseSessions(loop)
                 .find(lease)
                 .compose(session -> loop.submit(Submission.ofServer(new Request.CloseSession(session.id()))))
                 .map(committed -> {
@@ -104,7 +106,7 @@ public record LeaseRoutes(HttpLoop loop) {
                             && failed.why() != ErrorCode.SESSION_EXPIRED) {
                         throw new IllegalStateException("cannot revoke the lease: " + failed.why());
                     }
-                    return Reply.noContent();
+                    return ApiResponse.noContent();
                 });
         request.answer(ended);
     }
@@ -117,11 +119,11 @@ public record LeaseRoutes(HttpLoop loop) {
                 .map(tree -> shown(lease, tree)));
     }
 
-    private Reply shown(LeaseCredentials lease, DataTree tree) {
+    private ApiResponse shown(LeaseCredentials lease, DataTree tree) {
         loop.reads().show(tree.zxid());
         Session session = LeaseSessions.in(lease, tree);
-        return Reply.ok(new JsonObject()
-                .put("session", Json.session(session.id()))
+        return ApiResponse.ok(new JsonObject()
+                .put("session", ApiJson.session(session.id()))
                 .put("ttlMs", session.timeoutMs())
                 .put("locks", locks(tree, session)));
     }
@@ -144,23 +146,23 @@ public record LeaseRoutes(HttpLoop loop) {
     /** The JSON form of an entry, and of the lock that it belongs to. */
     static JsonObject lock(String entryPath, ZNode node) {
         String queue = ZPath.parent(entryPath);
-        return LockViewRoutes.entry(LockInspection.entry(ZPath.name(entryPath), node))
+        return LockViewRoutes.entry(LockInspector.entry(ZPath.name(entryPath), node))
                 .put("path", queue)
-                .put("name", LockInspection.name(queue));
+                .put("name", LockInspector.name(queue));
     }
 
     /**
      * The sessions behind leases. They belong to no server: each server checks the password against its tree and
      * submits in the session's name. So a client can change to another server at any time. Loop only.
      */
-    record LeaseSessions(HttpLoop loop) {
+    record LeaseSessions(HttpLoopContext loop) {
         /**
          * How often to try again because the session has moved. It moves only when a client of ZooKeeper's protocol
          * takes it up.
          */
         private static final int MOVES_MAX = 3;
 
-        /** The session of a lease; fails with {@link Problem#leaseGone} if it has ended. Mostly completes at once. */
+        /** The session of a lease; fails with {@link ProblemException#leaseGone} if it has ended. Mostly completes at once. */
         Future<Session> find(LeaseCredentials lease) {
             loop.serving();
             Session session = lease.in(loop.view().tree());
@@ -173,7 +175,7 @@ public record LeaseRoutes(HttpLoop loop) {
         static Session in(LeaseCredentials lease, DataTree tree) {
             Session session = lease.in(tree);
             if (session == null) {
-                throw Problem.leaseGone();
+                throw ProblemException.leaseGone();
             }
             return session;
         }
@@ -183,7 +185,7 @@ public record LeaseRoutes(HttpLoop loop) {
             loop.engine().touch(new long[] {session.id()});
         }
 
-        /** As {@link io.latchkey.server.replica.LoopView#submit}; fails with {@link Problem#leaseGone} too. */
+        /** As {@link io.latchkey.server.replica.LocalTreeView#submit}; fails with {@link ProblemException#leaseGone} too. */
         Future<Committed> submit(Session session, Request request) {
             return submit(session, request, 0);
         }
@@ -196,12 +198,12 @@ public record LeaseRoutes(HttpLoop loop) {
                 }
                 Session now = committed.tree().session(session.id());
                 if (failed.why() == ErrorCode.SESSION_EXPIRED || now == null) {
-                    return Future.failedFuture(Problem.leaseGone());
+                    return Future.failedFuture(ProblemException.leaseGone());
                 }
                 boolean moved = failed.why() == ErrorCode.SESSION_MOVED;
                 if (moved && moves >= MOVES_MAX) {
-                    return Future.failedFuture(
-                            Problem.conflict("another client is using the session of this lease; nothing was changed"));
+                    return Future.failedFuture(ProblemException.conflict(
+                            "another client is using the session of this lease; nothing was changed"));
                 }
                 return moved ? submit(now, request, moves + 1) : Future.succeededFuture(committed);
             });

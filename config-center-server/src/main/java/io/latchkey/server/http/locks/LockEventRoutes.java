@@ -5,19 +5,19 @@ import static io.vertx.core.http.HttpMethod.GET;
 import io.latchkey.server.http.config.EventFrames;
 import io.latchkey.server.http.config.EventRoutes;
 import io.latchkey.server.http.support.ApiRequest;
+import io.latchkey.server.http.support.AuthenticatedCaller;
 import io.latchkey.server.http.support.Endpoint;
-import io.latchkey.server.http.support.HttpLoop;
-import io.latchkey.server.http.support.Need;
-import io.latchkey.server.http.support.Problem;
+import io.latchkey.server.http.support.HttpLoopContext;
+import io.latchkey.server.http.support.ProblemException;
 import io.latchkey.server.http.support.RequestLimiter;
+import io.latchkey.server.http.support.RequiredPermission;
 import io.latchkey.server.http.support.ResponseQueue;
-import io.latchkey.server.http.support.Visitor;
-import io.latchkey.server.lock.Deadlocks;
-import io.latchkey.server.security.authz.AccessRights;
-import io.latchkey.server.security.authz.AccessRights.Decision;
-import io.latchkey.server.security.authz.Proof;
-import io.latchkey.server.security.authz.Target;
-import io.latchkey.server.security.authz.Verb;
+import io.latchkey.server.lock.DeadlockRegistry;
+import io.latchkey.server.security.authz.AccessPolicy;
+import io.latchkey.server.security.authz.AccessPolicy.Decision;
+import io.latchkey.server.security.authz.Action;
+import io.latchkey.server.security.authz.Authentication;
+import io.latchkey.server.security.authz.Resource;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 import java.util.HashMap;
@@ -31,31 +31,31 @@ import org.jspecify.annotations.Nullable;
  * only.
  */
 public final class LockEventRoutes {
-    /** As often as {@link io.latchkey.server.lock.LockWatch} looks. */
+    /** As often as {@link io.latchkey.server.lock.LockMonitor} looks. */
     private static final long LOOK_MS = 250;
 
-    private final HttpLoop loop;
+    private final HttpLoopContext loop;
     private final EventRoutes streams;
     /** What each client has been told, and how many looks ago. */
     private final Map<ResponseQueue, Told> told = new HashMap<>();
 
     private @Nullable Long timer;
 
-    private record Told(Visitor visitor, Deadlocks.State state, long changes, int looks) {}
+    private record Told(AuthenticatedCaller visitor, DeadlockRegistry.State state, long changes, int looks) {}
 
     /** @param streams opens the streams */
-    public LockEventRoutes(HttpLoop loop, EventRoutes streams) {
+    public LockEventRoutes(HttpLoopContext loop, EventRoutes streams) {
         this.loop = loop;
         this.streams = streams;
     }
 
     public List<Endpoint> endpoints() {
-        return List.of(Endpoint.of(GET, "/api/v1/locks/events", Need.locks(Verb.READ), this::events));
+        return List.of(Endpoint.of(GET, "/api/v1/locks/events", RequiredPermission.locks(Action.READ), this::events));
     }
 
     private void events(ApiRequest request) {
         ResponseQueue response = streams.open(request);
-        Deadlocks.State state = loop.locks().deadlocks();
+        DeadlockRegistry.State state = loop.locks().deadlocks();
         long changes = loop.locks().changes();
         response.write(frame(request.visitor(), state));
         response.write(frame(changes));
@@ -68,7 +68,7 @@ public final class LockEventRoutes {
     }
 
     private void look() {
-        Deadlocks.State state = loop.locks().deadlocks();
+        DeadlockRegistry.State state = loop.locks().deadlocks();
         long changes = loop.locks().changes();
         refuseWhoMayNot();
         int looksPerBeat = (int) Math.max(1, loop.config().limits().heartbeatMs() / LOOK_MS);
@@ -94,14 +94,15 @@ public final class LockEventRoutes {
     }
 
     private void refuseWhoMayNot() {
-        AccessRights rights = loop.rights(loop.view().tree());
+        AccessPolicy rights = loop.rights(loop.view().tree());
         for (Map.Entry<ResponseQueue, Told> one : List.copyOf(told.entrySet())) {
-            Proof proof = one.getValue().visitor().proof();
+            Authentication proof = one.getValue().visitor().proof();
             String whyInvalid = proof.whyInvalid(loop.view().tree(), rights);
-            Decision decision = rights.decide(proof.who(), Verb.READ, Target.lock(""));
+            Decision decision = rights.decide(proof.who(), Action.READ, Resource.lock(""));
             if (whyInvalid != null || !decision.allowed()) {
-                Problem problem =
-                        whyInvalid != null ? Problem.signIn(whyInvalid) : Problem.notAllowed(decision.because());
+                ProblemException problem = whyInvalid != null
+                        ? ProblemException.signIn(whyInvalid)
+                        : ProblemException.notAllowed(decision.because());
                 one.getKey().write(EventFrames.refused(problem));
                 one.getKey().end();
                 told.remove(one.getKey());
@@ -113,8 +114,8 @@ public final class LockEventRoutes {
         return Buffer.buffer("event: locks\ndata: {\"changes\":" + changes + "}\n\n");
     }
 
-    private Buffer frame(Visitor visitor, Deadlocks.State state) {
-        Visitor now = visitor.with(loop.rights(loop.view().tree()));
+    private Buffer frame(AuthenticatedCaller visitor, DeadlockRegistry.State state) {
+        AuthenticatedCaller now = visitor.with(loop.rights(loop.view().tree()));
         JsonObject data = LockViewRoutes.deadlocks(state.seen(now::reads));
         return Buffer.buffer("event: deadlocks\ndata: ")
                 .appendBuffer(data.toBuffer())

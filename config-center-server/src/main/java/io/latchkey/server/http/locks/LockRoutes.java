@@ -6,16 +6,16 @@ import io.latchkey.protocol.Sha256;
 import io.latchkey.protocol.ZPath;
 import io.latchkey.server.http.locks.LeaseRoutes.LeaseSessions;
 import io.latchkey.server.http.support.ApiRequest;
+import io.latchkey.server.http.support.ApiResponse;
 import io.latchkey.server.http.support.BodyFields;
 import io.latchkey.server.http.support.Endpoint;
-import io.latchkey.server.http.support.HttpLoop;
-import io.latchkey.server.http.support.Need;
-import io.latchkey.server.http.support.Problem;
-import io.latchkey.server.http.support.Reply;
+import io.latchkey.server.http.support.HttpLoopContext;
+import io.latchkey.server.http.support.ProblemException;
+import io.latchkey.server.http.support.RequiredPermission;
 import io.latchkey.server.lock.LeaseCredentials;
-import io.latchkey.server.lock.LockInspection;
-import io.latchkey.server.security.authz.Target;
-import io.latchkey.server.security.authz.Verb;
+import io.latchkey.server.lock.LockInspector;
+import io.latchkey.server.security.authz.Action;
+import io.latchkey.server.security.authz.Resource;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.Request;
 import io.latchkey.zab.tree.Session;
@@ -32,7 +32,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Takes locks and gives them back, in the name of a lease; or leads, and resigns. */
-public record LockRoutes(HttpLoop loop, QueueKind kind) {
+public record LockRoutes(HttpLoopContext loop, QueueKind kind) {
     private static final Set<String> RELEASE_FIELDS = Set.of("lease", "token");
     /** A client may wait for this part of the time after which its silent connection would be closed. */
     private static final int WAIT_SHARE = 6;
@@ -57,7 +57,7 @@ public record LockRoutes(HttpLoop loop, QueueKind kind) {
         LeaseCredentials lease = ApiRequest.lease(BodyFields.text(body, "lease"));
         loop.serving();
         if (!loop.dependencies().leases().freeWaits().tryAcquire()) {
-            throw Problem.overloaded(
+            throw ProblemException.overloaded(
                     "the limit of " + loop.dependencies().leases().waitsMax()
                             + " pending lock requests is reached; nothing was changed, so retry later");
         }
@@ -83,10 +83,11 @@ public record LockRoutes(HttpLoop loop, QueueKind kind) {
         } catch (NumberFormatException e) {
             // no number: the problem is told below
         }
-        throw Problem.badRequest("\"token\" must be the fencing token as a string, for example \"4294967298\"");
+        throw ProblemException.badRequest(
+                "\"token\" must be the fencing token as a string, for example \"4294967298\"");
     }
 
-    private Future<Reply> release(Session session, String queue, long token) {
+    private Future<ApiResponse> release(Session session, String queue, long token) {
         String entry = entry(loop.view().tree(), session, queue, token);
         if (entry != null) {
             return delete(session, entry);
@@ -99,7 +100,7 @@ public record LockRoutes(HttpLoop loop, QueueKind kind) {
             }
             loop.reads().show(tree.zxid());
             if (token > tree.zxid() || isAnothers(tree, session, queue, token)) {
-                throw Problem.wrongToken("this lease does not hold the lock with fencing token " + token
+                throw ProblemException.wrongToken("this lease does not hold the lock with fencing token " + token
                         + "; nothing was changed. GET /api/v1/leases/{lease} lists the locks that it holds");
             }
             return Future.succeededFuture(released(false));
@@ -107,7 +108,7 @@ public record LockRoutes(HttpLoop loop, QueueKind kind) {
     }
 
     /** Deletes an entry. Names of entries are never used again, so this can't delete another one. */
-    private Future<Reply> delete(Session session, String entry) {
+    private Future<ApiResponse> delete(Session session, String entry) {
         return loop.timed(new LeaseSessions(loop).submit(session, new Request.Delete(entry, Request.ANY_VERSION)))
                 .map(committed -> {
                     loop.reads().show(committed.zxid());
@@ -116,8 +117,8 @@ public record LockRoutes(HttpLoop loop, QueueKind kind) {
                 });
     }
 
-    private static Reply released(boolean now) {
-        return Reply.ok(new JsonObject().put("released", now));
+    private static ApiResponse released(boolean now) {
+        return ApiResponse.ok(new JsonObject().put("released", now));
     }
 
     /** The entry in that queue that belongs to this lease and has this token. */
@@ -159,15 +160,16 @@ public record LockRoutes(HttpLoop loop, QueueKind kind) {
         private static final long VERSION_OURS = 8L << 12;
         private static final long VARIANT = 1L << 63;
 
-        /** @throws Problem if the body does not say what is wanted */
+        /** @throws ProblemException if the body does not say what is wanted */
         static LockParameters of(QueueKind kind, String name, JsonObject body, int waitMsMax) {
             String attempt = body.containsKey("attempt") ? BodyFields.text(body, "attempt") : null;
             if (attempt != null && !ATTEMPT.matcher(attempt).matches()) {
-                throw Problem.badRequest("\"attempt\" must have 1 to 100 printable ASCII characters without spaces");
+                throw ProblemException.badRequest(
+                        "\"attempt\" must have 1 to 100 printable ASCII characters without spaces");
             }
             byte[] owner = BodyFields.text(body, "owner", "").getBytes(StandardCharsets.UTF_8);
             if (owner.length > OWNER_BYTES_MAX) {
-                throw Problem.badRequest("\"owner\" must not exceed " + OWNER_BYTES_MAX + " bytes in UTF-8");
+                throw ProblemException.badRequest("\"owner\" must not exceed " + OWNER_BYTES_MAX + " bytes in UTF-8");
             }
             String prefix = "_c_" + uuid(attempt) + "-" + (BodyFields.isTrue(body, "shared") ? "__READ__" : "lock-");
             Request.NewEntry entry = new Request.NewEntry(kind.path(name), name.split("/", -1).length, prefix, owner);
@@ -193,12 +195,9 @@ public record LockRoutes(HttpLoop loop, QueueKind kind) {
 
     /** What a queue is for. An election is a lock whose holder leads. */
     public enum QueueKind {
-        LOCK("/api/v1/locks/acquire", "/api/v1/locks/release", ApiRequest.LOCK, LockInspection.LOCKS),
+        LOCK("/api/v1/locks/acquire", "/api/v1/locks/release", ApiRequest.LOCK, LockInspector.LOCKS),
         ELECTION(
-                "/api/v1/elections/campaign",
-                "/api/v1/elections/resign",
-                ApiRequest.ELECTION,
-                LockInspection.ELECTIONS);
+                "/api/v1/elections/campaign", "/api/v1/elections/resign", ApiRequest.ELECTION, LockInspector.ELECTIONS);
 
         /** The address of the operation that takes a place in the queue. */
         final String taking;
@@ -221,13 +220,13 @@ public record LockRoutes(HttpLoop loop, QueueKind kind) {
             return root + name;
         }
 
-        Need need() {
-            return new Need(
-                    Need.Kind.ALL,
-                    Verb.LOCK,
+        RequiredPermission need() {
+            return new RequiredPermission(
+                    RequiredPermission.Kind.ALL,
+                    Action.LOCK,
                     request -> this == LOCK
-                            ? Target.lock(request.queue(parameter))
-                            : Target.election(request.queue(parameter)));
+                            ? Resource.lock(request.queue(parameter))
+                            : Resource.election(request.queue(parameter)));
         }
     }
 }

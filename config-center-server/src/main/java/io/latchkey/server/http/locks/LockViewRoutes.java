@@ -3,22 +3,22 @@ package io.latchkey.server.http.locks;
 import static io.vertx.core.http.HttpMethod.GET;
 
 import io.latchkey.protocol.ZPath;
+import io.latchkey.server.http.support.ApiJson;
 import io.latchkey.server.http.support.ApiRequest;
+import io.latchkey.server.http.support.ApiResponse;
+import io.latchkey.server.http.support.AuthenticatedCaller;
 import io.latchkey.server.http.support.Endpoint;
-import io.latchkey.server.http.support.HttpLoop;
-import io.latchkey.server.http.support.Json;
-import io.latchkey.server.http.support.Need;
-import io.latchkey.server.http.support.Problem;
-import io.latchkey.server.http.support.Reply;
-import io.latchkey.server.http.support.Visitor;
-import io.latchkey.server.lock.Deadlocks;
-import io.latchkey.server.lock.Deadlocks.Deadlock;
-import io.latchkey.server.lock.LockInspection;
-import io.latchkey.server.lock.LockInspection.Order;
+import io.latchkey.server.http.support.HttpLoopContext;
+import io.latchkey.server.http.support.ProblemException;
+import io.latchkey.server.http.support.RequiredPermission;
+import io.latchkey.server.lock.DeadlockRegistry;
+import io.latchkey.server.lock.DeadlockRegistry.Deadlock;
+import io.latchkey.server.lock.KazooConflictDetector;
+import io.latchkey.server.lock.LockInspector;
+import io.latchkey.server.lock.LockInspector.Order;
 import io.latchkey.server.lock.LockQueue;
-import io.latchkey.server.lock.MixedQueues;
-import io.latchkey.server.security.authz.Target;
-import io.latchkey.server.security.authz.Verb;
+import io.latchkey.server.security.authz.Action;
+import io.latchkey.server.security.authz.Resource;
 import io.latchkey.zab.tree.DataTree;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Shows locks: who holds them, who waits. */
-public record LockViewRoutes(HttpLoop loop) {
+public record LockViewRoutes(HttpLoopContext loop) {
     private static final String PATH = "path";
     private static final String ORDER = "order";
     private static final String LIMIT = "limit";
@@ -41,8 +41,15 @@ public record LockViewRoutes(HttpLoop loop) {
 
     public List<Endpoint> endpoints() {
         return List.of(
-                Endpoint.read("/api/v1/locks", Need.someLocks(Verb.READ), this::locks, PATH, ORDER, LIMIT, PLACES),
-                Endpoint.of(GET, "/api/v1/locks/deadlocks", Need.locks(Verb.READ), this::deadlocks));
+                Endpoint.read(
+                        "/api/v1/locks",
+                        RequiredPermission.someLocks(Action.READ),
+                        this::locks,
+                        PATH,
+                        ORDER,
+                        LIMIT,
+                        PLACES),
+                Endpoint.of(GET, "/api/v1/locks/deadlocks", RequiredPermission.locks(Action.READ), this::deadlocks));
     }
 
     private void locks(ApiRequest request) {
@@ -51,21 +58,22 @@ public record LockViewRoutes(HttpLoop loop) {
         int limit = request.query(LIMIT, LOCKS, 1, LOCKS_MAX);
         int entriesMax = request.query(PLACES, ENTRIES_EACH, 1, ENTRIES_MAX);
         if (path == null && (long) limit * entriesMax > ENTRIES_ALL_MAX) {
-            throw Problem.badRequest(LIMIT + " multiplied by " + PLACES + " must not exceed " + ENTRIES_ALL_MAX);
+            throw ProblemException.badRequest(
+                    LIMIT + " multiplied by " + PLACES + " must not exceed " + ENTRIES_ALL_MAX);
         }
         if (path != null) {
-            request.require(Verb.READ, Target.path(path));
+            request.require(Action.READ, Resource.path(path));
         }
         loop.survey(
                 request,
-                tree -> Reply.ok(
+                tree -> ApiResponse.ok(
                         path == null
                                 ? all(request.visitor(), tree, order, limit, entriesMax)
                                 : one(tree, path, entriesMax)));
     }
 
     private void deadlocks(ApiRequest request) {
-        request.answer(Reply.ok(deadlocks(loop.locks().deadlocks().seen(request.visitor()::reads))
+        request.answer(ApiResponse.ok(deadlocks(loop.locks().deadlocks().seen(request.visitor()::reads))
                 .put("nowMs", loop.wallClockMs())));
     }
 
@@ -76,25 +84,25 @@ public record LockViewRoutes(HttpLoop loop) {
         } else if (order.equals("waiting")) {
             return Order.WAITING;
         }
-        throw Problem.badRequest("order must be name or waiting, but is '" + order + "'");
+        throw ProblemException.badRequest("order must be name or waiting, but is '" + order + "'");
     }
 
-    private JsonObject all(Visitor visitor, DataTree tree, Order order, int limit, int entriesMax) {
-        LockInspection.Found found =
-                LockInspection.of(tree, order, limit, entriesMax, path -> visitor.may(Verb.READ, Target.path(path)));
+    private JsonObject all(AuthenticatedCaller visitor, DataTree tree, Order order, int limit, int entriesMax) {
+        LockInspector.Found found =
+                LockInspector.of(tree, order, limit, entriesMax, path -> visitor.may(Action.READ, Resource.path(path)));
         return answer(found.queues(), found.total(), found.complete());
     }
 
     /** A lock that nobody holds or waits for does not exist: it is not in the tree. */
     private JsonObject one(DataTree tree, String path, int entriesMax) {
-        LockQueue queue = LockInspection.at(tree, path, entriesMax);
+        LockQueue queue = LockInspector.at(tree, path, entriesMax);
         List<LockQueue> queues = queue == null ? List.of() : List.of(queue);
         return answer(queues, queues.size(), true);
     }
 
     private JsonObject answer(List<LockQueue> queues, int total, boolean complete) {
-        JsonArray array = Json.array(queues, queue -> lock(queue));
-        Deadlocks.State deadlocks = loop.locks().deadlocks();
+        JsonArray array = ApiJson.array(queues, queue -> lock(queue));
+        DeadlockRegistry.State deadlocks = loop.locks().deadlocks();
         return new JsonObject()
                 .put("total", total)
                 .put("complete", complete)
@@ -111,14 +119,14 @@ public record LockViewRoutes(HttpLoop loop) {
                 .put("name", queue.name())
                 .put("kind", queue.kind().name())
                 .put("held", queue.held())
-                .put("holders", Json.array(queue.holders(), holder -> holder(queue, holder)))
+                .put("holders", ApiJson.array(queue.holders(), holder -> holder(queue, holder)))
                 .put("waiting", queue.waiting())
                 .put("mixed", isMixed(queue))
-                .put("queue", Json.array(queue.queue(), entry -> entry(entry)));
+                .put("queue", ApiJson.array(queue.queue(), entry -> entry(entry)));
     }
 
     private static boolean isMixed(LockQueue queue) {
-        return MixedQueues.isMixed(Stream.concat(queue.holders().stream(), queue.queue().stream())
+        return KazooConflictDetector.isMixed(Stream.concat(queue.holders().stream(), queue.queue().stream())
                 .map(LockQueue.Entry::name)
                 .toList());
     }
@@ -132,14 +140,14 @@ public record LockViewRoutes(HttpLoop loop) {
         return new JsonObject()
                 .put("entry", entry.name())
                 .put("mode", entry.mode().name())
-                .put("session", Json.session(entry.session()))
-                .put("token", Json.zxid(entry.token()))
+                .put("session", ApiJson.session(entry.session()))
+                .put("token", ApiJson.zxid(entry.token()))
                 .put("sinceMs", entry.sinceMs())
                 .put("owner", entry.owner());
     }
 
-    static JsonObject deadlocks(Deadlocks.State state) {
-        JsonArray array = Json.array(state.now(), deadlock -> deadlock(deadlock));
+    static JsonObject deadlocks(DeadlockRegistry.State state) {
+        JsonArray array = ApiJson.array(state.now(), deadlock -> deadlock(deadlock));
         return new JsonObject().put("total", state.total()).put("deadlocks", array);
     }
 
@@ -150,7 +158,7 @@ public record LockViewRoutes(HttpLoop loop) {
             Deadlock.Wait wait = deadlock.waits().get(i);
             Deadlock.Wait before = deadlock.waits().get((i + size - 1) % size);
             cycle.add(new JsonObject()
-                    .put("session", Json.session(wait.session()))
+                    .put("session", ApiJson.session(wait.session()))
                     .put("owner", wait.owner())
                     .put("holds", lock(before.lock(), before.before()).put("held", before.held()))
                     .put("waitsFor", lock(wait.lock(), wait.token()).put("entry", wait.entry()))
@@ -166,7 +174,7 @@ public record LockViewRoutes(HttpLoop loop) {
     private static JsonObject lock(String path, long token) {
         return new JsonObject()
                 .put("path", path)
-                .put("name", LockInspection.name(path))
-                .put("token", Json.zxid(token));
+                .put("name", LockInspector.name(path))
+                .put("token", ApiJson.zxid(token));
     }
 }

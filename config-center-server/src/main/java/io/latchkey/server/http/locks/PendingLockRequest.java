@@ -3,16 +3,16 @@ package io.latchkey.server.http.locks;
 import io.latchkey.protocol.ErrorCode;
 import io.latchkey.protocol.ZPath;
 import io.latchkey.server.http.locks.LeaseRoutes.LeaseSessions;
+import io.latchkey.server.http.support.ApiJson;
 import io.latchkey.server.http.support.ApiRequest;
-import io.latchkey.server.http.support.HttpLoop;
-import io.latchkey.server.http.support.Json;
-import io.latchkey.server.http.support.Problem;
-import io.latchkey.server.http.support.Reply;
+import io.latchkey.server.http.support.ApiResponse;
+import io.latchkey.server.http.support.HttpLoopContext;
+import io.latchkey.server.http.support.ProblemException;
 import io.latchkey.server.http.support.RequestLimiter;
 import io.latchkey.server.lock.LeaseCredentials;
-import io.latchkey.server.lock.LockInspection;
+import io.latchkey.server.lock.LockInspector;
 import io.latchkey.server.lock.LockQueue;
-import io.latchkey.server.replica.NotServing;
+import io.latchkey.server.replica.NotServingException;
 import io.latchkey.zab.runtime.ZabServer.Committed;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.CreateMode;
@@ -50,7 +50,7 @@ public final class PendingLockRequest {
 
     private static final byte[] ASKED_BACK = "__REVOKE__".getBytes(StandardCharsets.UTF_8);
 
-    private final HttpLoop loop;
+    private final HttpLoopContext loop;
     private final LeaseSessions sessions;
     private final LockRoutes.LockParameters wanted;
     private final ApiRequest request;
@@ -61,7 +61,7 @@ public final class PendingLockRequest {
     /** An entry in the queue, in the version that this request knows. */
     private record Entry(String path, int version) {}
 
-    PendingLockRequest(HttpLoop loop, LockRoutes.LockParameters wanted, ApiRequest request) {
+    PendingLockRequest(HttpLoopContext loop, LockRoutes.LockParameters wanted, ApiRequest request) {
         this.loop = loop;
         this.sessions = new LeaseSessions(loop);
         this.wanted = wanted;
@@ -98,7 +98,7 @@ public final class PendingLockRequest {
         }
     }
 
-    private void answer(Future<Reply> reply) {
+    private void answer(Future<ApiResponse> reply) {
         answered = true;
         request.answer(reply);
     }
@@ -161,23 +161,23 @@ public final class PendingLockRequest {
     private Future<Entry> again(Session session, int round) {
         return round < ROUNDS_MAX
                 ? enter(session, round + 1)
-                : Future.failedFuture(
-                        Problem.overloaded("the queue entry of this attempt was removed repeatedly; retry later"));
+                : Future.failedFuture(ProblemException.overloaded(
+                        "the queue entry of this attempt was removed repeatedly; retry later"));
     }
 
-    private Problem refused(ErrorCode why, DataTree tree) {
+    private ProblemException refused(ErrorCode why, DataTree tree) {
         return switch (why) {
             case NOT_EMPTY -> held(tree);
             case NO_CHILDREN_FOR_EPHEMERALS ->
-                Problem.conflict(
+                ProblemException.conflict(
                         "the path of lock '" + wanted.name() + "' contains an ephemeral znode; choose another name");
-            default -> Problem.conflict("the leader rejected the lock request: " + why);
+            default -> ProblemException.conflict("the leader rejected the lock request: " + why);
         };
     }
 
     /** Whether an entry may have been made, or may still be made. */
     private static boolean isUnknown(Throwable failure) {
-        return failure instanceof TimeoutException || (failure instanceof NotServing n && n.outcomeUnknown());
+        return failure instanceof TimeoutException || (failure instanceof NotServingException n && n.outcomeUnknown());
     }
 
     /**
@@ -241,12 +241,12 @@ public final class PendingLockRequest {
         ZNode node = tree.node(entry.path());
         if (node != null) {
             JsonObject hold = LeaseRoutes.lock(entry.path(), node).put("ttlMs", session.timeoutMs());
-            answer(Future.succeededFuture(Reply.ok(hold)));
+            answer(Future.succeededFuture(ApiResponse.ok(hold)));
         } else if (tree.session(session.id()) == null) {
-            answer(Future.failedFuture(Problem.leaseGone()));
+            answer(Future.failedFuture(ProblemException.leaseGone()));
         } else {
-            answer(Future.failedFuture(
-                    Problem.conflict("another client removed this request from the queue; request the lock again")));
+            answer(Future.failedFuture(ProblemException.conflict(
+                    "another client removed this request from the queue; request the lock again")));
         }
         return Future.succeededFuture();
     }
@@ -281,7 +281,7 @@ public final class PendingLockRequest {
                             }
                         },
                         failure -> {
-                            if (failure instanceof Problem) {
+                            if (failure instanceof ProblemException) {
                                 gone.complete(); // the lease has ended, and all its entries are gone with it
                             } else {
                                 vertx.setTimer(RETRY_MS, fired -> withdraw(session, entry, gone));
@@ -304,17 +304,17 @@ public final class PendingLockRequest {
         return committed.result() instanceof Result.Failed;
     }
 
-    private Problem held(DataTree tree) {
+    private ProblemException held(DataTree tree) {
         loop.reads().show(tree.zxid());
-        LockQueue queue = LockInspection.at(tree, wanted.entry().queue(), 1);
+        LockQueue queue = LockInspector.at(tree, wanted.entry().queue(), 1);
         LockQueue.Entry holder = queue == null || queue.holders().isEmpty()
                 ? null
                 : queue.holders().get(0);
         String who = holder == null
                 ? "'" + wanted.name() + "' was held when the wait timed out"
                 : "'" + wanted.name() + "' is held by "
-                        + (holder.owner().isEmpty() ? Json.session(holder.session()) : holder.owner());
-        return Problem.held(
+                        + (holder.owner().isEmpty() ? ApiJson.session(holder.session()) : holder.owner());
+        return ProblemException.held(
                 who + "; this request has left the queue. Retry, or increase waitMs",
                 holder == null ? null : LockViewRoutes.entry(holder),
                 queue == null ? 0 : queue.waiting());

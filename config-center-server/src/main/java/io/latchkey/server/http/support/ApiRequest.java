@@ -5,14 +5,14 @@ import io.latchkey.protocol.ZPath;
 import io.latchkey.server.common.MemoryBudget;
 import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.ConfigWrite.Condition;
-import io.latchkey.server.config.SyntaxCheck;
+import io.latchkey.server.config.SyntaxValidator;
 import io.latchkey.server.lock.LeaseCredentials;
-import io.latchkey.server.lock.LockInspection;
+import io.latchkey.server.lock.LockInspector;
 import io.latchkey.server.peer.EnsembleConfig;
-import io.latchkey.server.security.authz.AccessRights.Decision;
+import io.latchkey.server.security.authz.AccessPolicy.Decision;
+import io.latchkey.server.security.authz.Action;
 import io.latchkey.server.security.authz.Identity;
-import io.latchkey.server.security.authz.Target;
-import io.latchkey.server.security.authz.Verb;
+import io.latchkey.server.security.authz.Resource;
 import io.latchkey.zab.tree.Submission.Note;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
@@ -56,7 +56,7 @@ public final class ApiRequest {
     private final Endpoint endpoint;
     private final Address address;
 
-    /** @throws Problem if its address or a parameter is malformed */
+    /** @throws ProblemException if its address or a parameter is malformed */
     public ApiRequest(RoutingContext context, Endpoint endpoint) {
         this.context = context;
         this.endpoint = endpoint;
@@ -68,7 +68,7 @@ public final class ApiRequest {
                         : "supported parameters are "
                                 + String.join(
                                         ", ", endpoint.query().stream().sorted().toList());
-                throw Problem.badRequest("unknown query parameter '" + parameter.getKey() + "': " + known);
+                throw ProblemException.badRequest("unknown query parameter '" + parameter.getKey() + "': " + known);
             }
         }
     }
@@ -78,15 +78,15 @@ public final class ApiRequest {
     }
 
     /** Who has sent it. */
-    public Visitor visitor() {
-        return AccessCheck.visitor(context);
+    public AuthenticatedCaller visitor() {
+        return AuthorizationHandler.visitor(context);
     }
 
-    /** @throws Problem if the sender may not do that */
-    public void require(Verb verb, Target target) {
+    /** @throws ProblemException if the sender may not do that */
+    public void require(Action verb, Resource target) {
         Decision decision = visitor().decide(verb, target);
         if (!decision.allowed()) {
-            throw Problem.notAllowed(decision.because());
+            throw ProblemException.notAllowed(decision.because());
         }
     }
 
@@ -100,7 +100,7 @@ public final class ApiRequest {
         String namespace = address.part("namespace");
         String problem = ConfigKey.namespaceProblem(namespace);
         if (problem != null) {
-            throw Problem.badName("invalid namespace name '" + namespace + "': " + problem);
+            throw ProblemException.badName("invalid namespace name '" + namespace + "': " + problem);
         }
         return namespace;
     }
@@ -110,7 +110,7 @@ public final class ApiRequest {
         ConfigKey key = new ConfigKey(namespace(), address.name(KEY));
         String problem = key.problem();
         if (problem != null) {
-            throw Problem.badName("invalid key '" + key.key() + "': " + problem);
+            throw ProblemException.badName("invalid key '" + key.key() + "': " + problem);
         }
         return key;
     }
@@ -120,7 +120,7 @@ public final class ApiRequest {
         String name = address.name(parameter);
         String problem = LockName.problem(name);
         if (problem != null) {
-            throw Problem.badName("invalid lock or election name '" + name + "': " + problem);
+            throw ProblemException.badName("invalid lock or election name '" + name + "': " + problem);
         }
         return name;
     }
@@ -134,7 +134,7 @@ public final class ApiRequest {
         LeaseCredentials lease = LeaseCredentials.decode(text);
         if (lease == null) {
             // not repeated, since it may be a secret with a typing error
-            throw Problem.badRequest(
+            throw ProblemException.badRequest(
                     "invalid lease ID: use the \"lease\" field of the response to POST /api/v1/leases");
         }
         return lease;
@@ -166,7 +166,8 @@ public final class ApiRequest {
     public boolean isTrue(String name) {
         String said = Objects.requireNonNullElse(query(name), "false");
         if (!said.equals("true") && !said.equals("false")) {
-            throw Problem.badRequest("query parameter " + name + " must be true or false, but is '" + said + "'");
+            throw ProblemException.badRequest(
+                    "query parameter " + name + " must be true or false, but is '" + said + "'");
         }
         return said.equals("true");
     }
@@ -183,7 +184,7 @@ public final class ApiRequest {
         try {
             return text == null ? otherwise : Long.parseLong(text);
         } catch (NumberFormatException e) {
-            throw Problem.badRequest("query parameter " + name + " must be " + is + ", but is '" + text + "'");
+            throw ProblemException.badRequest("query parameter " + name + " must be " + is + ", but is '" + text + "'");
         }
     }
 
@@ -196,7 +197,8 @@ public final class ApiRequest {
         } catch (NumberFormatException e) {
             // no number: the exception below tells it, as for a number out of range
         }
-        throw Problem.badRequest(what + " must be a number from " + min + " to " + max + ", but is '" + text + "'");
+        throw ProblemException.badRequest(
+                what + " must be a number from " + min + " to " + max + ", but is '" + text + "'");
     }
 
     /**
@@ -207,7 +209,8 @@ public final class ApiRequest {
     public boolean wantsValueAlone(String name) {
         String asked = query(name);
         if (asked != null && !asked.isEmpty() && !asked.equals("true")) {
-            throw Problem.badRequest("query parameter " + name + " must not have a value; remove '" + asked + "'");
+            throw ProblemException.badRequest(
+                    "query parameter " + name + " must not have a value; remove '" + asked + "'");
         }
         return asked != null
                 || TEXT_ALONE
@@ -220,11 +223,11 @@ public final class ApiRequest {
         String match = list("If-Match");
         String noneMatch = list("If-None-Match");
         if (match != null && noneMatch != null) {
-            throw Problem.badRequest("If-Match and If-None-Match are mutually exclusive");
+            throw ProblemException.badRequest("If-Match and If-None-Match are mutually exclusive");
         }
         if (noneMatch != null) {
             if (!noneMatch.trim().equals("*")) {
-                throw Problem.badRequest(
+                throw ProblemException.badRequest(
                         "If-None-Match must be * on a write, which creates the key only if it does not exist");
             }
             return Condition.ABSENT;
@@ -255,7 +258,7 @@ public final class ApiRequest {
     }
 
     public Note signed(Note note) {
-        Visitor visitor = visitor();
+        AuthenticatedCaller visitor = visitor();
         if (!visitor.isSignedIn()) {
             return note;
         }
@@ -267,10 +270,10 @@ public final class ApiRequest {
 
     public static Note note(String author, String comment, int restores) {
         if (author.length() > AUTHOR_MAX) {
-            throw Problem.badRequest("the author must not exceed " + AUTHOR_MAX + " characters");
+            throw ProblemException.badRequest("the author must not exceed " + AUTHOR_MAX + " characters");
         }
         if (comment.length() > COMMENT_MAX) {
-            throw Problem.badRequest("the comment must not exceed " + COMMENT_MAX + " characters");
+            throw ProblemException.badRequest("the comment must not exceed " + COMMENT_MAX + " characters");
         }
         return new Note(author, comment, restores);
     }
@@ -279,7 +282,7 @@ public final class ApiRequest {
         String encoded = context.request().getHeader(header);
         String words = encoded == null ? "" : decoded(encoded);
         if (words == null) {
-            throw Problem.badRequest("header " + header + " must be percent-encoded UTF-8");
+            throw ProblemException.badRequest("header " + header + " must be percent-encoded UTF-8");
         }
         return words;
     }
@@ -295,7 +298,7 @@ public final class ApiRequest {
         try {
             // first a character for each byte, since Java would replace what is no UTF-8
             String bytes = URLDecoder.decode(encoded.replace("+", "%2B"), StandardCharsets.ISO_8859_1);
-            return SyntaxCheck.utf8(bytes.getBytes(StandardCharsets.ISO_8859_1));
+            return SyntaxValidator.utf8(bytes.getBytes(StandardCharsets.ISO_8859_1));
         } catch (IllegalArgumentException e) {
             return null;
         }
@@ -310,8 +313,8 @@ public final class ApiRequest {
     public byte[] value() {
         byte[] value = bytes();
         String type = header("Content-Type");
-        if (type != null && type.toLowerCase(Locale.ROOT).startsWith("text/") && SyntaxCheck.utf8(value) == null) {
-            throw Problem.badRequest(
+        if (type != null && type.toLowerCase(Locale.ROOT).startsWith("text/") && SyntaxValidator.utf8(value) == null) {
+            throw ProblemException.badRequest(
                     "the body is not valid UTF-8; send binary values with Content-Type: application/octet-stream");
         }
         return value;
@@ -321,13 +324,13 @@ public final class ApiRequest {
     public JsonObject json() {
         byte[] body = bytes();
         if (jsonValues(body) > JSON_VALUES_MAX) {
-            throw Problem.tooLarge("the body must not contain more than " + JSON_VALUES_MAX
+            throw ProblemException.tooLarge("the body must not contain more than " + JSON_VALUES_MAX
                     + " JSON values; split it into several requests");
         }
         try {
             return new JsonObject(Buffer.buffer(body));
         } catch (DecodeException e) {
-            throw Problem.badRequest("the body must be a JSON object");
+            throw ProblemException.badRequest("the body must be a JSON object");
         }
     }
 
@@ -352,11 +355,11 @@ public final class ApiRequest {
     }
 
     /** Sends the reply when it is there, or the problem that came instead. */
-    public void answer(Future<Reply> reply) {
+    public void answer(Future<ApiResponse> reply) {
         reply.onComplete(this::answer, this::fail);
     }
 
-    public void answer(Reply reply) {
+    public void answer(ApiResponse reply) {
         HttpServerResponse response = context.response();
         if (response.ended() || response.closed()) {
             return;
@@ -368,14 +371,14 @@ public final class ApiRequest {
             response.end();
         } else {
             if (!response.headers().contains("Content-Type")) {
-                response.putHeader("Content-Type", Content.JSON_TYPE);
+                response.putHeader("Content-Type", RequestBodyType.JSON_TYPE);
             }
             Responses.end(context, body, endpoint.writes() || endpoint.essential());
         }
     }
 
     void fail(Throwable failure) {
-        RequestTrace.of(context).during(() -> Responses.fail(context, Problem.of(failure, endpoint.writes())));
+        RequestTrace.of(context).during(() -> Responses.fail(context, ProblemException.of(failure, endpoint.writes())));
     }
 
     /** What the name of a lock or an election may be. */
@@ -400,7 +403,7 @@ public final class ApiRequest {
                     return "'" + level + "' is reserved because it matches the name of a queue entry";
                 }
             }
-            return ZPath.problem(LockInspection.ELECTIONS + name); // the longest path
+            return ZPath.problem(LockInspector.ELECTIONS + name); // the longest path
         }
     }
 
@@ -412,7 +415,7 @@ public final class ApiRequest {
         private final List<String> template;
         private final List<String> parts;
 
-        /** @throws Problem if it is malformed */
+        /** @throws ProblemException if it is malformed */
         Address(RoutingContext context, Endpoint endpoint) {
             this.context = context;
             this.template = split(endpoint.template());
@@ -427,10 +430,10 @@ public final class ApiRequest {
         private static String level(String part) {
             String decoded = ApiRequest.decoded(part);
             if (decoded == null) {
-                throw Problem.badRequest("'" + part + "' in the URL must be percent-encoded UTF-8");
+                throw ProblemException.badRequest("'" + part + "' in the URL must be percent-encoded UTF-8");
             }
             if (Arrays.stream(decoded.split("/", -1)).anyMatch(NO_LEVELS::contains)) {
-                throw Problem.badName((decoded.indexOf('/') < 0 ? "the URL path" : "'" + decoded + "'")
+                throw ProblemException.badName((decoded.indexOf('/') < 0 ? "the URL path" : "'" + decoded + "'")
                         + " must not contain //, /./ or /../, and must not end with a slash");
             }
             return decoded;
@@ -452,7 +455,7 @@ public final class ApiRequest {
             }
             List<String> names = context.queryParam(of);
             if (names.size() != 1) {
-                throw Problem.badRequest(
+                throw ProblemException.badRequest(
                         "exactly one " + of + " query parameter is required, for example ?" + of + "=a/b");
             }
             return names.get(0);

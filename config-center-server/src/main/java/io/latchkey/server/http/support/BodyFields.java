@@ -23,7 +23,7 @@ public final class BodyFields {
     /** The body of a request that needs few bytes, with these fields at most. */
     public static JsonObject of(ApiRequest request, Set<String> known) {
         if (request.bytes().length > BYTES_MAX) {
-            throw Problem.tooLarge("request body exceeds the limit of " + BYTES_MAX + " bytes");
+            throw ProblemException.tooLarge("request body exceeds the limit of " + BYTES_MAX + " bytes");
         }
         return request.json(known);
     }
@@ -32,7 +32,7 @@ public final class BodyFields {
     public static void checkFields(JsonObject body, Set<String> known) {
         for (String field : body.fieldNames()) {
             if (!known.contains(field)) {
-                throw Problem.badRequest("unknown field \"" + field + "\": supported fields are "
+                throw ProblemException.badRequest("unknown field \"" + field + "\": supported fields are "
                         + String.join(", ", new TreeSet<>(known)));
             }
         }
@@ -48,14 +48,14 @@ public final class BodyFields {
         try {
             return parsing.get();
         } catch (IllegalArgumentException e) {
-            throw Problem.badRequest(String.valueOf(e.getMessage()));
+            throw ProblemException.badRequest(String.valueOf(e.getMessage()));
         }
     }
 
     public static String text(JsonObject body, String field) {
         String text = text(body, field, "");
         if (text.isEmpty()) {
-            throw Problem.badRequest("\"" + field + "\" is required and must not be empty");
+            throw ProblemException.badRequest("\"" + field + "\" is required and must not be empty");
         }
         return text;
     }
@@ -64,14 +64,14 @@ public final class BodyFields {
         if (body.getValue(field, otherwise) instanceof String text) {
             return text;
         }
-        throw Problem.badRequest("\"" + field + "\" must be a string");
+        throw ProblemException.badRequest("\"" + field + "\" must be a string");
     }
 
     public static List<String> texts(JsonObject body, String field) {
         if (body.getValue(field) instanceof JsonArray array && array.stream().allMatch(String.class::isInstance)) {
             return array.stream().map(String.class::cast).toList();
         }
-        throw Problem.badRequest("\"" + field + "\" must be an array of strings");
+        throw ProblemException.badRequest("\"" + field + "\" must be an array of strings");
     }
 
     /** Whether a field is true; false if it is missing. */
@@ -79,13 +79,13 @@ public final class BodyFields {
         if (body.getValue(field, false) instanceof Boolean wish) {
             return wish;
         }
-        throw Problem.badRequest("\"" + field + "\" must be true or false");
+        throw ProblemException.badRequest("\"" + field + "\" must be true or false");
     }
 
     public static int number(JsonObject body, String field, int min, int max, int otherwise) {
         if (body.getValue(field, otherwise) instanceof Integer number && number >= min && number <= max) {
             return number;
         }
-        throw Problem.badRequest("\"" + field + "\" must be a number from " + min + " to " + max);
+        throw ProblemException.badRequest("\"" + field + "\" must be a number from " + min + " to " + max);
     }
 }

@@ -1,7 +1,7 @@
 package io.latchkey.server.http.support;
 
 import io.latchkey.server.common.MemoryBudget;
-import io.latchkey.server.common.QuietLog;
+import io.latchkey.server.common.RateLimitedLogger;
 import io.netty.channel.Channel;
 import io.netty.channel.WriteBufferWaterMark;
 import java.util.LinkedHashSet;
@@ -26,7 +26,7 @@ public final class ConnectionGate implements Predicate<Channel> {
     private static final WriteBufferWaterMark WATER_MARK = new WriteBufferWaterMark(8 << 10, 16 << 10);
 
     private final ReentrantLock lock = new ReentrantLock();
-    private final QuietLog refusals = new QuietLog(ConnectionGate.class);
+    private final RateLimitedLogger refusals = new RateLimitedLogger(ConnectionGate.class);
     private final AtomicInteger open = new AtomicInteger();
     private final Set<ConnectionSlot> reserve = new LinkedHashSet<>();
     private final String port;

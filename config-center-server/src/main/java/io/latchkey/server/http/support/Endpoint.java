@@ -23,32 +23,33 @@ import java.util.regex.Pattern;
 public record Endpoint(
         HttpMethod method,
         String template,
-        Need need,
+        RequiredPermission need,
         Set<String> query,
         Action action,
-        Content content,
+        RequestBodyType content,
         boolean open,
         boolean administrative,
         boolean essential) {
-    /** Carries out the operation, on the loop. {@link Problem#of} turns exceptions into answers. */
+    /** Carries out the operation, on the loop. {@link ProblemException#of} turns exceptions into answers. */
     public interface Action {
         void perform(ApiRequest request);
     }
 
-    public static Endpoint of(HttpMethod method, String template, Need need, Action action, String... query) {
-        Content content = method.equals(HttpMethod.POST) ? Content.JSON : Content.NONE;
+    public static Endpoint of(
+            HttpMethod method, String template, RequiredPermission need, Action action, String... query) {
+        RequestBodyType content = method.equals(HttpMethod.POST) ? RequestBodyType.JSON : RequestBodyType.NONE;
         return new Endpoint(method, template, need, Set.of(query), action, content, false, false, false);
     }
 
     /** Reads the tree, of this server or, if the sender wants that, with all that is committed anywhere. */
-    public static Endpoint read(String template, Need need, Action action, String... query) {
+    public static Endpoint read(String template, RequiredPermission need, Action action, String... query) {
         List<String> all = new ArrayList<>(List.of(query));
-        all.add(HttpLoop.CONSISTENCY);
+        all.add(HttpLoopContext.CONSISTENCY);
         return of(HttpMethod.GET, template, need, action, all.toArray(String[]::new));
     }
 
     /** The same operation, with a body. */
-    public Endpoint taking(Content body) {
+    public Endpoint taking(RequestBodyType body) {
         return new Endpoint(method, template, need, query, action, body, open, administrative, essential);
     }
 

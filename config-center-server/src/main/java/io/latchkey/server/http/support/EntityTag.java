@@ -34,7 +34,7 @@ public final class EntityTag {
     /**
      * The versions that {@code If-Match} lists. Tags that no key ever has are left out: they match nothing.
      *
-     * @throws Problem if this is no list of tags
+     * @throws ProblemException if this is no list of tags
      */
     public static Set<Integer> versions(String ifMatch) {
         Set<Integer> versions = new TreeSet<>();
@@ -47,7 +47,7 @@ public final class EntityTag {
             }
         }
         if (end == 0 || !ifMatch.substring(end).replace(',', ' ').isBlank()) {
-            throw Problem.badRequest(
+            throw ProblemException.badRequest(
                     "If-Match must contain quoted versions, such as \"5\" or \"5\", \"6\", but is " + ifMatch);
         }
         return versions;

@@ -1,7 +1,7 @@
 package io.latchkey.server.http.support;
 
-import io.latchkey.server.security.account.TokenLives;
-import io.latchkey.server.security.tls.PortTls;
+import io.latchkey.server.security.account.TokenLifetimePolicy;
+import io.latchkey.server.security.tls.ServerTls;
 import io.vertx.core.http.HttpServerOptions;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -25,11 +25,11 @@ public record HttpConfig(
         int loops,
         HttpLimits limits,
         @Nullable AdminKey adminKey,
-        @Nullable PortTls tls,
+        @Nullable ServerTls tls,
         Lasting lasting,
         TrustedProxies proxies,
-        OtherCenters clientsOf,
-        OtherClusters beside) {
+        CompatConfig clientsOf,
+        RemoteClusters beside) {
     /**
      * For how long things last.
      *
@@ -37,8 +37,8 @@ public record HttpConfig(
      * @param signInIdleMs after how long without use the sign-in of a browser ends; 0 for never
      * @param tokenLives how long tokens live
      */
-    public record Lasting(int strictSeconds, int signInIdleMs, TokenLives tokenLives) {
-        public static final Lasting USUAL = new Lasting(0, 0, TokenLives.USUAL);
+    public record Lasting(int strictSeconds, int signInIdleMs, TokenLifetimePolicy tokenLives) {
+        public static final Lasting USUAL = new Lasting(0, 0, TokenLifetimePolicy.USUAL);
     }
 
     public HttpConfig {
@@ -61,8 +61,8 @@ public record HttpConfig(
                 null,
                 Lasting.USUAL,
                 TrustedProxies.NONE,
-                OtherCenters.NONE,
-                OtherClusters.NONE);
+                CompatConfig.NONE,
+                RemoteClusters.NONE);
     }
 
     /** What all ports have in common that speak HTTP. */
@@ -90,11 +90,11 @@ public record HttpConfig(
         return new HttpConfig(address, port, loops, limits, key, tls, lasting, proxies, clientsOf, beside);
     }
 
-    public HttpConfig withTls(@Nullable PortTls with) {
+    public HttpConfig withTls(@Nullable ServerTls with) {
         return new HttpConfig(address, port, loops, limits, adminKey, with, lasting, proxies, clientsOf, beside);
     }
 
-    public TokenLives tokenLives() {
+    public TokenLifetimePolicy tokenLives() {
         return lasting.tokenLives();
     }
 }

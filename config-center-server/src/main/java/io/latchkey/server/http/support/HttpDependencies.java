@@ -1,18 +1,18 @@
 package io.latchkey.server.http.support;
 
-import io.latchkey.server.common.Attention;
+import io.latchkey.server.common.ActiveAlerts;
 import io.latchkey.server.common.MemoryLedger;
 import io.latchkey.server.config.WriteSimulator;
 import io.latchkey.server.delivery.DeliveryTable;
 import io.latchkey.server.lock.LeaseService;
-import io.latchkey.server.lock.LockWatch;
-import io.latchkey.server.monitoring.ClusterPast;
+import io.latchkey.server.lock.LockMonitor;
+import io.latchkey.server.monitoring.ClusterHistory;
 import io.latchkey.server.monitoring.ClusterView;
 import io.latchkey.server.monitoring.ServerReport;
-import io.latchkey.server.replica.LoopView;
+import io.latchkey.server.replica.LocalTreeView;
 import io.latchkey.server.security.authn.PasswordChecker;
 import io.latchkey.server.security.oidc.OidcProvider;
-import io.latchkey.server.security.tls.PortTls;
+import io.latchkey.server.security.tls.ServerTls;
 import io.latchkey.server.zk.ClientConnection;
 import io.latchkey.zab.runtime.ZabServer;
 import java.util.List;
@@ -47,16 +47,16 @@ public record HttpDependencies(
         ClusterView cluster,
         Supplier<List<ClientConnection>> clients,
         LongSupplier refusals,
-        Function<LoopView, ServerReport> report,
-        LockWatch locks,
+        Function<LocalTreeView, ServerReport> report,
+        LockMonitor locks,
         DeliveryTable deliveries,
         WriteSimulator simulator,
         LeaseService leases,
         PasswordChecker passwords,
         @Nullable OidcProvider provider,
-        Attention attention,
-        ClusterPast past,
-        Map<String, PortTls> certificates,
+        ActiveAlerts attention,
+        ClusterHistory past,
+        Map<String, ServerTls> certificates,
         HttpUsage usage) {
     public HttpDependencies {
         certificates = Map.copyOf(certificates);
@@ -67,8 +67,8 @@ public record HttpDependencies(
     }
 
     /** Of all ports that speak TLS, in a fixed order. */
-    public SortedMap<String, PortTls> certificates(HttpConfig config) {
-        SortedMap<String, PortTls> all = new TreeMap<>(certificates);
+    public SortedMap<String, ServerTls> certificates(HttpConfig config) {
+        SortedMap<String, ServerTls> all = new TreeMap<>(certificates);
         if (config.tls() != null) {
             all.put("http", config.tls());
         }

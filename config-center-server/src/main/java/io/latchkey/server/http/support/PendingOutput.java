@@ -1,7 +1,7 @@
 package io.latchkey.server.http.support;
 
 import io.latchkey.server.common.MemoryLedger;
-import io.latchkey.server.common.QuietLog;
+import io.latchkey.server.common.RateLimitedLogger;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 public final class PendingOutput {
     public static final int SWEEP_MS = 500;
 
-    private final QuietLog log = new QuietLog(PendingOutput.class);
+    private final RateLimitedLogger log = new RateLimitedLogger(PendingOutput.class);
 
     final MemoryLedger ledger;
     private final Map<Integer, List<Payload>> byLength = new HashMap<>();

@@ -34,7 +34,7 @@ public final class RequestLimiter {
     private final PendingOutput output;
     private final List<Endpoint> essential;
 
-    public RequestLimiter(HttpLoop loop, PendingOutput output, List<Endpoint> endpoints) {
+    public RequestLimiter(HttpLoopContext loop, PendingOutput output, List<Endpoint> endpoints) {
         this.limits = loop.config().limits();
         this.usage = loop.dependencies().usage();
         this.ledger = loop.dependencies().ledger();
@@ -101,7 +101,7 @@ public final class RequestLimiter {
             }
             context.next();
         } else {
-            Responses.fail(context, Problem.overloaded(refusal + "; nothing was changed, so retry later"));
+            Responses.fail(context, ProblemException.overloaded(refusal + "; nothing was changed, so retry later"));
         }
     }
 
@@ -130,7 +130,7 @@ public final class RequestLimiter {
      * Charges the body of a request before it is read.
      *
      * @param bytesMax the longest body that the endpoint accepts, which is assumed if the length is not declared
-     * @throws Problem if the memory is not available
+     * @throws ProblemException if the memory is not available
      */
     public static void expectBody(RoutingContext context, int bytesMax) {
         visit(context).expectBody(declaredBytes(context.request(), bytesMax));
@@ -160,7 +160,7 @@ public final class RequestLimiter {
     /**
      * Counts a request as an event stream or long poll until it is answered.
      *
-     * @throws Problem if too many requests are waiting
+     * @throws ProblemException if too many requests are waiting
      */
     public static void beginWaiting(RoutingContext context) {
         visit(context).beginWaiting();
@@ -223,7 +223,7 @@ public final class RequestLimiter {
                 return;
             }
             if (!ledger.httpBodies.tryChargeItem(bytes)) {
-                throw Problem.overloaded(
+                throw ProblemException.overloaded(
                         "the memory for request bodies is exhausted; nothing was changed, so retry later");
             }
             bodyBytes = bytes;
@@ -246,7 +246,7 @@ public final class RequestLimiter {
                 return;
             }
             if (usage.waiting.get() >= limits.streamsMax()) {
-                throw Problem.overloaded("the limit of " + limits.streamsMax()
+                throw ProblemException.overloaded("the limit of " + limits.streamsMax()
                         + " event streams and long polls is reached (http.waitingMax); close some, or retry later");
             }
             waiting = true;

@@ -1,13 +1,13 @@
 package io.latchkey.server.http.support;
 
-import io.latchkey.server.common.LogTrace;
+import io.latchkey.server.common.TraceLogContext;
 import io.latchkey.server.config.TraceContext;
 import io.vertx.ext.web.RoutingContext;
 
 /** Which trace a request belongs to, for its answer and for what is logged meanwhile. */
 public final class RequestTrace {
     private static final String TRACE = "trace";
-    private static final LogTrace NO_TRACE = new LogTrace(null);
+    private static final TraceLogContext NO_TRACE = new TraceLogContext(null);
 
     private RequestTrace() {}
 
@@ -16,13 +16,13 @@ public final class RequestTrace {
         String trace = TraceContext.read(context.request().getHeader(TraceContext.HEADER));
         if (trace != null) {
             context.response().putHeader(TraceContext.HEADER, trace);
-            context.put(TRACE, new LogTrace(TraceContext.traceId(trace)));
+            context.put(TRACE, new TraceLogContext(TraceContext.traceId(trace)));
         }
         of(context).during(context::next);
     }
 
     /** To be used wherever a request goes on after it had to wait. */
-    public static LogTrace of(RoutingContext context) {
+    public static TraceLogContext of(RoutingContext context) {
         return context.get(TRACE, NO_TRACE);
     }
 }

@@ -38,7 +38,7 @@ public final class Responses {
             queue.abort();
         } else {
             response.headers().remove("ETag").remove("Content-Encoding").set("Cache-Control", "no-store");
-            fail(context, Problem.overloaded("the memory for unsent responses is exhausted; retry later"));
+            fail(context, ProblemException.overloaded("the memory for unsent responses is exhausted; retry later"));
         }
     }
 
@@ -47,7 +47,7 @@ public final class Responses {
         response.reset(INTERNAL_ERROR);
     }
 
-    public static void fail(RoutingContext context, Problem problem) {
+    public static void fail(RoutingContext context, ProblemException problem) {
         HttpServerResponse response = context.response();
         if (response.ended() || response.closed()) {
             return;
@@ -59,7 +59,7 @@ public final class Responses {
         if (problem.temporary()) {
             response.putHeader("Retry-After", RETRY_AFTER_SECONDS);
         }
-        response.setStatusCode(problem.status()).putHeader("Content-Type", Problem.CONTENT_TYPE);
+        response.setStatusCode(problem.status()).putHeader("Content-Type", ProblemException.CONTENT_TYPE);
         end(context, problem.toJson().toBuffer(), true);
     }
 }

@@ -1,18 +1,18 @@
 package io.latchkey.server.security.account;
 
-import io.latchkey.server.security.authz.AccessRights;
-import io.latchkey.server.security.authz.AccessTree;
+import io.latchkey.server.security.authz.AccessPolicy;
+import io.latchkey.server.security.authz.AccessStore;
+import io.latchkey.server.security.authz.Authentication;
 import io.latchkey.server.security.authz.Identity;
-import io.latchkey.server.security.authz.Persons;
-import io.latchkey.server.security.authz.Proof;
-import io.latchkey.server.security.authz.ProviderAccounts;
-import io.latchkey.server.security.authz.ProviderPerson;
-import io.latchkey.server.security.authz.ProviderPerson.ProviderAccount;
+import io.latchkey.server.security.authz.LinkedIdentities;
+import io.latchkey.server.security.authz.LoginSession;
+import io.latchkey.server.security.authz.OidcAccounts;
+import io.latchkey.server.security.authz.OidcUser;
+import io.latchkey.server.security.authz.OidcUser.ProviderAccount;
 import io.latchkey.server.security.authz.Role;
-import io.latchkey.server.security.authz.SignInSession;
 import io.latchkey.server.security.authz.Token;
-import io.latchkey.server.security.authz.TokenFamilies;
-import io.latchkey.server.security.authz.TokenText;
+import io.latchkey.server.security.authz.TokenFormat;
+import io.latchkey.server.security.authz.TokenLineage;
 import io.latchkey.server.security.authz.User;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.CreateMode;
@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A change of who may do what, as requests for one transaction. All of them are conditional on the version of
- * {@link AccessTree#ROOT}, so each is decided on the rights that it changes. Otherwise two changes at a time could
+ * {@link AccessStore#ROOT}, so each is decided on the rights that it changes. Otherwise two changes at a time could
  * remove the last administrator together.
  */
 public final class AccessChange {
@@ -47,19 +47,19 @@ public final class AccessChange {
     private static final int TIDIED_MAX = 100;
 
     private final DataTree tree;
-    private final AccessRights rights;
-    private final TokenFamilies families;
+    private final AccessPolicy rights;
+    private final TokenLineage families;
     private final AccessRequests requests = new AccessRequests();
 
     private AccessChange(DataTree tree) {
         this.tree = tree;
-        rights = AccessTree.read(tree);
-        families = new TokenFamilies(rights);
+        rights = AccessStore.read(tree);
+        families = new TokenLineage(rights);
     }
 
     /** What is to be changed. */
     public interface Plan {
-        /** @throws AccessRefusal if it can't be done as things are */
+        /** @throws AccessChangeException if it can't be done as things are */
         void add(AccessChange change);
     }
 
@@ -70,15 +70,15 @@ public final class AccessChange {
         return change.requests.all;
     }
 
-    public AccessRights rights() {
+    public AccessPolicy rights() {
         return rights;
     }
 
     /** Refuses the change if who wants it proved something that no longer counts. */
-    public void require(Proof proof) {
+    public void require(Authentication proof) {
         String why = proof.whyInvalid(tree, rights);
         if (why != null) {
-            throw AccessRefusal.conflict(why);
+            throw AccessChangeException.conflict(why);
         }
     }
 
@@ -88,18 +88,19 @@ public final class AccessChange {
      * @param seen the version then, -1 if nobody says it
      */
     public void requireSeenUser(String name, int seen) {
-        requireSeen("user '" + name + "'", AccessTree.versionOfUser(tree, name), seen);
+        requireSeen("user '" + name + "'", AccessStore.versionOfUser(tree, name), seen);
     }
 
     /** The same for a role. */
     public void requireSeenRole(String name, int seen) {
-        requireSeen("role '" + name + "'", AccessTree.versionOfRole(tree, name), seen);
+        requireSeen("role '" + name + "'", AccessStore.versionOfRole(tree, name), seen);
     }
 
     private static void requireSeen(String what, int now, int seen) {
         if (seen >= 0 && seen != now) {
-            throw AccessRefusal.conflict(what + " was " + (seen == 0 ? "created " : now == 0 ? "deleted " : "changed ")
-                    + "concurrently; nothing was changed. Reload it and retry");
+            throw AccessChangeException.conflict(
+                    what + " was " + (seen == 0 ? "created " : now == 0 ? "deleted " : "changed ")
+                            + "concurrently; nothing was changed. Reload it and retry");
         }
     }
 
@@ -116,7 +117,7 @@ public final class AccessChange {
             if (before != null && before.hasToSignInAgain(user)) {
                 endSignIns(user.name());
             }
-            requests.store(AccessTree.USERS, user.name(), AccessTree.encode(user));
+            requests.store(AccessStore.USERS, user.name(), AccessStore.encode(user));
         }
         requireAdministrator(users);
     }
@@ -130,9 +131,9 @@ public final class AccessChange {
      */
     public Set<String> signOut(String name, boolean disable) {
         if (rights.user(name) == null) {
-            throw AccessRefusal.missing("user '" + name + "' not found");
+            throw AccessChangeException.missing("user '" + name + "' not found");
         }
-        Set<String> names = Persons.of(tree, rights).names(name);
+        Set<String> names = LinkedIdentities.of(tree, rights).names(name);
         put(names.stream()
                 .map(rights::user)
                 .filter(Objects::nonNull)
@@ -144,7 +145,7 @@ public final class AccessChange {
     /** Ends the sign-ins of browsers and the user's own tokens. Tokens of applications go on. */
     private void endSignIns(String user) {
         remove(families.ofUser(user));
-        AccessTree.sessionsOf(tree, user).forEach(requests::delete);
+        AccessStore.sessionsOf(tree, user).forEach(requests::delete);
     }
 
     /**
@@ -153,22 +154,22 @@ public final class AccessChange {
      *
      * @param name as the provider says; others may have it here
      */
-    public void person(ProviderPerson who, String name, List<String> roles) {
+    public void person(OidcUser who, String name, List<String> roles) {
         User there = rights.user(who.account());
-        ProviderPerson before = there == null ? null : there.person();
+        OidcUser before = there == null ? null : there.person();
         if (there == null || before == null) {
             newPerson(who, name, roles);
             return;
         } else if (there.disabled()) {
-            throw AccessRefusal.conflict("user '" + there.name() + "' is disabled; contact an administrator");
+            throw AccessChangeException.conflict("user '" + there.name() + "' is disabled; contact an administrator");
         }
         User now = there.with(roles, false);
         if (!now.equals(there)) {
             put(now);
         }
-        ProviderPerson seen = before.seen(who);
+        OidcUser seen = before.seen(who);
         if (!seen.equals(before)) {
-            requests.change(ProviderAccounts.path(who.account()), ProviderAccounts.encode(there.name(), seen));
+            requests.change(OidcAccounts.path(who.account()), OidcAccounts.encode(there.name(), seen));
         }
     }
 
@@ -186,26 +187,26 @@ public final class AccessChange {
         }
     }
 
-    private void newPerson(ProviderPerson who, String name, List<String> roles) {
+    private void newPerson(OidcUser who, String name, List<String> roles) {
         ProviderAccount account = who.account();
         User other = rights.users().stream()
                 .filter(user -> user.disabled() && mayBe(user, account, name))
                 .findFirst()
                 .orElse(null);
         if (other != null) {
-            throw AccessRefusal.conflict("the disabled user '" + other.name()
+            throw AccessChangeException.conflict("the disabled user '" + other.name()
                     + "' may be the same person; an administrator must enable or delete that user first");
         }
-        String free = ProviderAccounts.freeName(
+        String free = OidcAccounts.freeName(
                 name,
                 account.issuer(),
                 taken -> rights.user(taken) != null || !families.ofMaker(taken).isEmpty());
         put(new User(free, null, null, roles, false, 0, who));
-        String path = ProviderAccounts.path(account);
+        String path = OidcAccounts.path(account);
         if (tree.node(path) != null) {
             requests.delete(path); // of a user whom an earlier release has removed
         }
-        requests.add(ProviderAccounts.PATH, ProviderAccounts.name(account), ProviderAccounts.encode(free, who));
+        requests.add(OidcAccounts.PATH, OidcAccounts.name(account), OidcAccounts.encode(free, who));
     }
 
     /**
@@ -225,25 +226,25 @@ public final class AccessChange {
      */
     public void samePerson(String user, String as, Identity by) {
         if (!as.isEmpty() && !as.equals(user) && rights.user(as) == null) {
-            throw AccessRefusal.missing("cannot link " + user + " to user '" + as + "': user not found");
+            throw AccessChangeException.missing("cannot link " + user + " to user '" + as + "': user not found");
         }
-        Persons now = Persons.of(tree, rights);
+        LinkedIdentities now = LinkedIdentities.of(tree, rights);
         Set<String> names = now.names(user);
         if (by.kind() == Identity.Kind.USER
                 && names.size() > 1
                 && names.contains(by.name())
                 && (as.isEmpty() || as.equals(user) || !names.contains(as))) {
-            throw AccessRefusal.conflict(
+            throw AccessChangeException.conflict(
                     String.join(" and ", names) + " are your own accounts; only another administrator can unlink them");
         }
         forgetPerson(user);
         if (!as.isEmpty()) {
-            requests.add(Persons.PATH, user, Persons.encode(as));
+            requests.add(LinkedIdentities.PATH, user, LinkedIdentities.encode(as));
         }
     }
 
     private void forgetPerson(String user) {
-        String path = Persons.PATH + "/" + user;
+        String path = LinkedIdentities.PATH + "/" + user;
         if (tree.node(path) != null) {
             requests.delete(path);
         }
@@ -253,14 +254,14 @@ public final class AccessChange {
         Map<String, User> users = users();
         User user = users.remove(name);
         if (user == null) {
-            throw AccessRefusal.missing("user '" + name + "' not found");
+            throw AccessChangeException.missing("user '" + name + "' not found");
         }
         requireAdministrator(users);
         endSignIns(name);
-        requests.remove(AccessTree.USERS, name);
+        requests.remove(AccessStore.USERS, name);
         forgetPerson(name);
         if (user.account() != null) {
-            requests.delete(ProviderAccounts.path(user.account()));
+            requests.delete(OidcAccounts.path(user.account()));
         }
     }
 
@@ -271,20 +272,20 @@ public final class AccessChange {
 
     public void put(Role role) {
         if (role.isBuiltIn()) {
-            throw AccessRefusal.conflict(
+            throw AccessChangeException.conflict(
                     "role '" + role.name() + "' is built in and cannot be changed; choose another name");
         }
-        requests.store(AccessTree.ROLES, role.name(), AccessTree.encode(role));
+        requests.store(AccessStore.ROLES, role.name(), AccessStore.encode(role));
     }
 
     public void removeRole(String name) {
         Role role = rights.role(name);
         if (role == null) {
-            throw AccessRefusal.missing("role '" + name + "' not found");
+            throw AccessChangeException.missing("role '" + name + "' not found");
         } else if (role.isBuiltIn()) {
-            throw AccessRefusal.conflict("role '" + name + "' is built in and cannot be deleted");
-        } else if (tree.node(AccessTree.ROLES + "/" + name) == null) {
-            throw AccessRefusal.conflict("role '" + name + "' is built in and already has its default rules");
+            throw AccessChangeException.conflict("role '" + name + "' is built in and cannot be deleted");
+        } else if (tree.node(AccessStore.ROLES + "/" + name) == null) {
+            throw AccessChangeException.conflict("role '" + name + "' is built in and already has its default rules");
         }
         List<String> holders = new ArrayList<>();
         rights.users().stream().filter(user -> user.roles().contains(name)).forEach(user -> holders.add(user.name()));
@@ -292,10 +293,10 @@ public final class AccessChange {
                 .filter(token -> !token.ended() && token.roles().contains(name))
                 .forEach(token -> holders.add("token " + token.id()));
         if (!holders.isEmpty()) {
-            throw AccessRefusal.conflict(
+            throw AccessChangeException.conflict(
                     "role '" + name + "' is still assigned to " + String.join(", ", holders) + "; unassign it first");
         }
-        requests.remove(AccessTree.ROLES, name);
+        requests.remove(AccessStore.ROLES, name);
     }
 
     public void put(Token token) {
@@ -305,11 +306,11 @@ public final class AccessChange {
         } else {
             String maker = families.maker(token);
             if (families.ofMaker(maker).size() >= TOKENS_MAX) {
-                throw AccessRefusal.conflict(maker + " has reached the limit of " + TOKENS_MAX
+                throw AccessChangeException.conflict(maker + " has reached the limit of " + TOKENS_MAX
                         + " valid tokens; revoke unused ones (latchkey tokens list), and set an expiry on new ones");
             }
         }
-        requests.store(AccessTree.TOKENS, token.id(), AccessTree.encode(token));
+        requests.store(AccessStore.TOKENS, token.id(), AccessStore.encode(token));
     }
 
     /** Makes room for one more token of a user. */
@@ -321,7 +322,7 @@ public final class AccessChange {
                 .toList();
         int tooMany = own.size() + 1 - PERSONAL_TOKENS_MAX;
         if (tooMany > others.size()) {
-            throw AccessRefusal.conflict(
+            throw AccessChangeException.conflict(
                     "the chain of tokens created by other tokens is too long; authenticate with your password");
         } else if (tooMany > 0) {
             remove(others.subList(0, tooMany));
@@ -332,23 +333,23 @@ public final class AccessChange {
     public void removeToken(String id) {
         Token token = rights.token(id);
         if (token == null) {
-            throw AccessRefusal.missing(
+            throw AccessChangeException.missing(
                     "token '" + id + "' not found; the ID is the part between the first two underscores");
         }
         remove(List.of(token));
     }
 
     private void remove(List<Token> tokens) {
-        families.with(tokens).forEach(token -> requests.remove(AccessTree.TOKENS, token.id()));
+        families.with(tokens).forEach(token -> requests.remove(AccessStore.TOKENS, token.id()));
     }
 
-    /** A session changes nobody's rights, so the version of {@link AccessTree#ROOT} stays. */
-    public void put(String secret, SignInSession session) {
-        requests.add(AccessTree.SESSIONS, TokenText.hash(secret), AccessTree.encode(session));
+    /** A session changes nobody's rights, so the version of {@link AccessStore#ROOT} stays. */
+    public void put(String secret, LoginSession session) {
+        requests.add(AccessStore.SESSIONS, TokenFormat.hash(secret), AccessStore.encode(session));
     }
 
     public void removeSession(String secret) {
-        String path = AccessTree.SESSIONS + "/" + TokenText.hash(secret);
+        String path = AccessStore.SESSIONS + "/" + TokenFormat.hash(secret);
         if (tree.node(path) != null) {
             requests.delete(path);
         }
@@ -358,40 +359,40 @@ public final class AccessChange {
      * Ends tokens and browsers' sign-ins whose time is over, and with each token all that were made with it. Tokens
      * stay in the list for a while, so that people see why an application is refused.
      */
-    public void endOverdue(long nowMs, OverdueSignIns.Limits limits) {
+    public void endOverdue(long nowMs, CredentialReaper.Limits limits) {
         List<Token> due = families.due(nowMs, limits.unseenDays()).stream()
                 .limit(TIDIED_MAX)
                 .toList();
         families.neverSeen().stream().limit(TIDIED_MAX).forEach(user -> beginToCount(user, nowMs));
         for (Token token : families.with(due)) {
             if (!token.ended()) {
-                requests.store(AccessTree.TOKENS, token.id(), AccessTree.encode(token.end(nowMs)));
+                requests.store(AccessStore.TOKENS, token.id(), AccessStore.encode(token.end(nowMs)));
             }
         }
         rights.tokens().stream()
                 .filter(token -> token.isOld(nowMs))
                 .limit(TIDIED_MAX)
-                .forEach(token -> requests.remove(AccessTree.TOKENS, token.id()));
-        AccessTree.overdueSessions(tree, nowMs, limits.idleMs(), TIDIED_MAX).forEach(requests::delete);
+                .forEach(token -> requests.remove(AccessStore.TOKENS, token.id()));
+        AccessStore.overdueSessions(tree, nowMs, limits.idleMs(), TIDIED_MAX).forEach(requests::delete);
     }
 
     /** From now on it counts when the provider has last let in somebody who was here before an upgrade. */
     private void beginToCount(User user, long nowMs) {
-        ProviderPerson before = Objects.requireNonNull(user.person());
-        ProviderPerson now = new ProviderPerson(before.account(), before.names(), TimeUnit.MILLISECONDS.toDays(nowMs));
-        requests.change(ProviderAccounts.path(now.account()), ProviderAccounts.encode(user.name(), now));
+        OidcUser before = Objects.requireNonNull(user.person());
+        OidcUser now = new OidcUser(before.account(), before.names(), TimeUnit.MILLISECONDS.toDays(nowMs));
+        requests.change(OidcAccounts.path(now.account()), OidcAccounts.encode(user.name(), now));
     }
 
     /** Notes the days on which tokens were used, if they are later than those that are known. */
     void noteUses(Map<String, Long> days) {
-        TokenUses.Noted before = TokenUses.Noted.in(tree);
+        TokenUsageTracker.Noted before = TokenUsageTracker.Noted.in(tree);
         long today = days.values().stream().mapToLong(Long::longValue).max().orElse(0);
-        TokenUses.Noted now = before.with(days, rights, today);
-        String path = AccessTree.ROOT + "/" + TokenUses.Noted.NAME;
+        TokenUsageTracker.Noted now = before.with(days, rights, today);
+        String path = AccessStore.ROOT + "/" + TokenUsageTracker.Noted.NAME;
         if (now.equals(before)) {
             return;
         } else if (tree.node(path) == null) {
-            requests.add(AccessTree.ROOT, TokenUses.Noted.NAME, now.encode());
+            requests.add(AccessStore.ROOT, TokenUsageTracker.Noted.NAME, now.encode());
         } else {
             requests.change(path, now.encode());
         }
@@ -405,18 +406,19 @@ public final class AccessChange {
 
     private void requireRole(String name) {
         if (rights.role(name) == null) {
-            throw AccessRefusal.conflict("role '" + name + "' not found"); // others may not see which there are
+            throw AccessChangeException.conflict("role '" + name + "' not found"); // others may not see which there are
         }
     }
 
     private static void requireAdministrator(Map<String, User> users) {
-        if (!new AccessRights(users, Map.of(), Map.of()).hasAdministrator()) {
-            throw AccessRefusal.conflict("at least one administrator with a password must remain; assign the role "
-                    + Role.ADMIN + " to another user first");
+        if (!new AccessPolicy(users, Map.of(), Map.of()).hasAdministrator()) {
+            throw AccessChangeException.conflict(
+                    "at least one administrator with a password must remain; assign the role " + Role.ADMIN
+                            + " to another user first");
         }
     }
 
-    /** Collects the requests for one transaction that changes nodes below {@link AccessTree#ROOT}. */
+    /** Collects the requests for one transaction that changes nodes below {@link AccessStore#ROOT}. */
     private final class AccessRequests {
         private final List<Request> all = new ArrayList<>();
         /** Those that the transaction makes. */
@@ -441,7 +443,7 @@ public final class AccessChange {
             delete(parent + "/" + name);
         }
 
-        /** Makes a node that changes nobody's rights, so the version of {@link AccessTree#ROOT} stays. */
+        /** Makes a node that changes nobody's rights, so the version of {@link AccessStore#ROOT} stays. */
         void add(String parent, String name, byte[] data) {
             if (tree.node(parent) == null && parents.add(parent)) {
                 create(parent, null);
@@ -460,13 +462,13 @@ public final class AccessChange {
         }
 
         private void touch() {
-            ZNode root = tree.node(AccessTree.ROOT);
+            ZNode root = tree.node(AccessStore.ROOT);
             if (touched) {
                 return;
             } else if (root == null) {
-                create(AccessTree.ROOT, null);
+                create(AccessStore.ROOT, null);
             } else {
-                all.add(new Request.SetData(AccessTree.ROOT, null, root.stat().version()));
+                all.add(new Request.SetData(AccessStore.ROOT, null, root.stat().version()));
             }
             touched = true;
         }

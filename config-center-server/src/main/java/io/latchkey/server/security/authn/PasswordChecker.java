@@ -2,10 +2,10 @@ package io.latchkey.server.security.authn;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import io.latchkey.server.audit.AuditLog;
-import io.latchkey.server.security.account.AccessRefusal;
-import io.latchkey.server.security.account.TokenUses;
-import io.latchkey.server.security.authz.AccessRights;
+import io.latchkey.server.audit.AuditEventRecorder;
+import io.latchkey.server.security.account.AccessChangeException;
+import io.latchkey.server.security.account.TokenUsageTracker;
+import io.latchkey.server.security.authz.AccessPolicy;
 import io.latchkey.server.security.authz.PasswordHash;
 import io.latchkey.server.security.authz.User;
 import io.vertx.core.Future;
@@ -47,8 +47,8 @@ public final class PasswordChecker {
     private final SecretKeySpec key;
     private final AtomicInteger waiting = new AtomicInteger();
     private final SignInThrottle throttle = new SignInThrottle();
-    private final AuditLog audit = new AuditLog(System::nanoTime);
-    private final TokenUses tokens = new TokenUses();
+    private final AuditEventRecorder audit = new AuditEventRecorder(System::nanoTime);
+    private final TokenUsageTracker tokens = new TokenUsageTracker();
     private final Cache<String, String> remembered =
             Caffeine.newBuilder().maximumSize(REMEMBERED_MAX).build();
 
@@ -92,12 +92,12 @@ public final class PasswordChecker {
     /** Whether a password is that of a user. */
     public interface Comparison {
         /** Null if too many passwords are being checked already. */
-        Future<@Nullable Boolean> fits(AccessRights rights);
+        Future<@Nullable Boolean> fits(AccessPolicy rights);
     }
 
-    /** The same as {@link #check(Attempt, String, AccessRights, Supplier)}, for rights that are the newest. */
+    /** The same as {@link #check(Attempt, String, AccessPolicy, Supplier)}, for rights that are the newest. */
     public Future<Outcome> check(
-            String name, AccessRights rights, String password, String address, String door, long nowMs) {
+            String name, AccessPolicy rights, String password, String address, String door, long nowMs) {
         return check(new Attempt(name, address, door, nowMs), password, rights, () -> Future.succeededFuture(rights))
                 .map(Result::outcome);
     }
@@ -109,7 +109,7 @@ public final class PasswordChecker {
      * @param newest as for {@link #judge}
      */
     public Future<Result> check(
-            Attempt by, String password, AccessRights rights, Supplier<Future<AccessRights>> newest) {
+            Attempt by, String password, AccessPolicy rights, Supplier<Future<AccessPolicy>> newest) {
         String memory = memory(by.name(), password);
         User known = rights.user(by.name());
         if (known != null && stored(known).equals(remembered.getIfPresent(memory))) {
@@ -141,7 +141,7 @@ public final class PasswordChecker {
      *     changed the password; only asked when the password is wrong here
      */
     public Future<Result> judge(
-            Attempt by, AccessRights rights, Supplier<Future<AccessRights>> newest, Comparison comparison) {
+            Attempt by, AccessPolicy rights, Supplier<Future<AccessPolicy>> newest, Comparison comparison) {
         if (throttle.waitMs(by.name(), by.address(), by.nowMs()) > 0) {
             return Future.succeededFuture(new Result(Outcome.TOO_MANY, null));
         }
@@ -170,11 +170,11 @@ public final class PasswordChecker {
         return new Result(Outcome.WRONG, null);
     }
 
-    /** The hash to store; fails with {@link AccessRefusal} if too many passwords are being worked on. */
+    /** The hash to store; fails with {@link AccessChangeException} if too many passwords are being worked on. */
     public Future<String> make(String password) {
         return work(() -> PasswordHash.make(password, rounds, random)).map(hash -> {
             if (hash == null) {
-                throw AccessRefusal.conflict("too many password checks are in progress; retry shortly");
+                throw AccessChangeException.conflict("too many password checks are in progress; retry shortly");
             }
             return hash;
         });
@@ -205,12 +205,12 @@ public final class PasswordChecker {
     }
 
     /** Where sign-ins that are refused are counted. */
-    public AuditLog audit() {
+    public AuditEventRecorder audit() {
         return audit;
     }
 
     /** Where it is noted which tokens are used. */
-    public TokenUses tokens() {
+    public TokenUsageTracker tokens() {
         return tokens;
     }
 

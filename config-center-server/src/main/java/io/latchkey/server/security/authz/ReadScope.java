@@ -1,13 +1,13 @@
 package io.latchkey.server.security.authz;
 
-import io.latchkey.server.security.authz.Rule.NamePattern;
+import io.latchkey.server.security.authz.Permission.NamePattern;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What somebody may read, worked out once for one version of the rights, because each read asks. It says of each path
- * what the rules say of its {@link Target}. Belongs to one thread, but for {@link #ALL}.
+ * what the rules say of its {@link Resource}. Belongs to one thread, but for {@link #ALL}.
  */
 public final class ReadScope {
     /** Everything there is, but for what no client may read. */
@@ -19,15 +19,15 @@ public final class ReadScope {
 
     private Sight lastSight = Sight.NOTHING;
 
-    ReadScope(List<Rule> rules) {
-        allowed = new VerbScope(Verb.READ, Verb.READ, rules);
+    ReadScope(List<Permission> rules) {
+        allowed = new VerbScope(Action.READ, Action.READ, rules);
     }
 
     /** How much may be seen of the node at that path, whether there is one or not. */
     @SuppressWarnings("ReferenceEquality") // whether it is the same text is worth no look at it
     public Sight of(String path) {
         if (this == ALL) {
-            return AccessTree.isSecret(path) ? Sight.NOTHING : Sight.ALL; // which threads share
+            return AccessStore.isSecret(path) ? Sight.NOTHING : Sight.ALL; // which threads share
         }
         if (path != lastPath) {
             lastSight = judged(path);
@@ -37,12 +37,12 @@ public final class ReadScope {
     }
 
     private Sight judged(String path) {
-        Sight sight = AccessTree.isSecret(path) ? Sight.NOTHING : allowed.of(path);
+        Sight sight = AccessStore.isSecret(path) ? Sight.NOTHING : allowed.of(path);
         if (sight == Sight.NOTHING && isAboveAll(path)) {
             boolean leadsOn = allowed.hasNames() || (path.length() <= 1 && allowed.hasPaths());
             return leadsOn ? Sight.WAY : Sight.NOTHING;
         }
-        return sight == Sight.WAY && Target.leadsNowhere(path) ? Sight.NOTHING : sight;
+        return sight == Sight.WAY && Resource.leadsNowhere(path) ? Sight.NOTHING : sight;
     }
 
     /** Whether keys, locks and other things lie below that path together. */
@@ -62,7 +62,7 @@ public final class ReadScope {
 
     /**
      * Where some rules allow one verb, worked out once for one version of the rights, because each request of the
-     * client port asks. It says of each path what the rules say of its {@link Target}. Belongs to one thread.
+     * client port asks. It says of each path what the rules say of its {@link Resource}. Belongs to one thread.
      */
     static final class VerbScope {
         private final NamePatterns keys;
@@ -71,24 +71,24 @@ public final class ReadScope {
         private final NamePatterns server;
 
         /** @param ofLocks the verb that it takes for the queues of locks */
-        VerbScope(Verb verb, Verb ofLocks, List<Rule> rules) {
-            keys = NamePatterns.of(verb, Target.Kind.CONFIG, rules);
-            locks = NamePatterns.of(ofLocks, Target.Kind.LOCK, rules);
-            paths = NamePatterns.of(verb, Target.Kind.PATH, rules);
-            server = NamePatterns.of(verb, Target.Kind.SERVER, rules);
+        VerbScope(Action verb, Action ofLocks, List<Permission> rules) {
+            keys = NamePatterns.of(verb, Resource.Kind.CONFIG, rules);
+            locks = NamePatterns.of(ofLocks, Resource.Kind.LOCK, rules);
+            paths = NamePatterns.of(verb, Resource.Kind.PATH, rules);
+            server = NamePatterns.of(verb, Resource.Kind.SERVER, rules);
         }
 
         /** {@link Sight#WAY} if the verb is allowed only for something below that path. */
         Sight of(String path) {
-            if (Target.endsWithName(path)) {
-                Target.Kind kind = Target.kindOf(path);
-                return part(kind).of(path, Target.nameStart(kind, path));
+            if (Resource.endsWithName(path)) {
+                Resource.Kind kind = Resource.kindOf(path);
+                return part(kind).of(path, Resource.nameStart(kind, path));
             }
-            Target target = Target.path(path);
+            Resource target = Resource.path(path);
             return part(target.kind()).of(target.name(), 0);
         }
 
-        private NamePatterns part(Target.Kind kind) {
+        private NamePatterns part(Resource.Kind kind) {
             return switch (kind) {
                 case CONFIG -> keys;
                 case LOCK -> locks;
@@ -122,11 +122,11 @@ public final class ReadScope {
                 this.names = names;
             }
 
-            static NamePatterns of(Verb verb, Target.Kind kind, List<Rule> rules) {
+            static NamePatterns of(Action verb, Resource.Kind kind, List<Permission> rules) {
                 NamePattern[] names = rules.stream()
                         .flatMap(rule -> rule.parts().stream())
                         .filter(rule -> rule.isFor(verb, kind))
-                        .map(Rule::names)
+                        .map(Permission::names)
                         .toArray(NamePattern[]::new);
                 return Stream.of(names).anyMatch(NamePattern::coversAll) ? ALL : new NamePatterns(names);
             }

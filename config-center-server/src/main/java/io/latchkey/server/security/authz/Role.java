@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A name for some rules. Somebody who has several roles may do what any of them allows. */
-public record Role(String name, List<Rule> rules) {
+public record Role(String name, List<Permission> rules) {
     public static final String ADMIN = "admin";
     /**
      * What clients of the client port may do without signing in: everything, until an administrator gives this role
@@ -50,10 +50,10 @@ public record Role(String name, List<Rule> rules) {
         return new Role(
                 name,
                 whole.rules().stream()
-                        .filter(rule -> rule.scope().kind() != Target.Kind.PATH
-                                && rule.scope().kind() != Target.Kind.SERVER)
-                        .map(rule -> rule.scope().kind() == Target.Kind.CONFIG
-                                ? new Rule(rule.verb(), Target.namespace(namespace))
+                        .filter(rule -> rule.scope().kind() != Resource.Kind.PATH
+                                && rule.scope().kind() != Resource.Kind.SERVER)
+                        .map(rule -> rule.scope().kind() == Resource.Kind.CONFIG
+                                ? new Permission(rule.verb(), Resource.namespace(namespace))
                                 : rule)
                         .toList());
     }
@@ -78,6 +78,6 @@ public record Role(String name, List<Rule> rules) {
     }
 
     private static Role role(String name, List<String> rules) {
-        return new Role(name, rules.stream().map(Rule::parse).toList());
+        return new Role(name, rules.stream().map(Permission::parse).toList());
     }
 }

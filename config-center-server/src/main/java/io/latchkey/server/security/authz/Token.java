@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
  * @param name of the application that uses it, for people
  * @param user the user whom it signs in, with the roles that the user has at that time; empty if the token has roles of
  *             its own
- * @param hash as {@link TokenText#hash} makes it
+ * @param hash as {@link TokenFormat#hash} makes it
  * @param madeBy who has made it
  * @param source id of the token with which this one ends, since it was made with that; empty if there is none
  * @param expiresMs since 1970; 0 if it does not

@@ -1,7 +1,7 @@
 package io.latchkey.server.security.authz;
 
 import io.latchkey.server.security.authn.SaslDigest;
-import io.latchkey.server.security.authz.ProviderPerson.ProviderAccount;
+import io.latchkey.server.security.authz.OidcUser.ProviderAccount;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
@@ -22,7 +22,7 @@ public record User(
         List<String> roles,
         boolean disabled,
         int signedOut,
-        @Nullable ProviderPerson person) {
+        @Nullable OidcUser person) {
     /** Tells what is right when {@link #isName} says no. */
     public static final String NAME =
             "a name must have 1 to 100 letters, digits or . _ @ + -, and start with a letter or digit";
@@ -60,7 +60,7 @@ public record User(
         return new User(name, password, saslSecret, roles, disabled || off, signedOut + 1, person);
     }
 
-    User withPerson(ProviderPerson who) {
+    User withPerson(OidcUser who) {
         return new User(name, password, saslSecret, roles, disabled, signedOut, who);
     }
 

@@ -1,6 +1,6 @@
 package io.latchkey.server.security.oidc;
 
-import io.latchkey.certificates.StoreFile;
+import io.latchkey.certificates.KeyStoreSource;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +21,7 @@ public record OidcConfig(
         People people,
         String callback,
         @Nullable String scopes,
-        @Nullable StoreFile authority) {
+        @Nullable KeyStoreSource authority) {
     /** Below the address of the servers. */
     public static final String CALLBACK = "/api/v1/access/callback";
 
@@ -33,7 +33,7 @@ public record OidcConfig(
      * @param roles of the groups; somebody who is in none of these groups is not let in
      * @param tenants ids of the companies whose people are let in, where the provider serves several; else empty
      */
-    public record People(String nameClaim, String groupsClaim, GroupRoles roles, Set<String> tenants) {}
+    public record People(String nameClaim, String groupsClaim, GroupRoleMapping roles, Set<String> tenants) {}
 
     /** Without the secret. */
     @Override

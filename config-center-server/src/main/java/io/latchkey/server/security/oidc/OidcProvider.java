@@ -37,7 +37,7 @@ public final class OidcProvider {
     private volatile @Nullable Known known;
 
     /** The provider as it was when it was last asked. */
-    private record Known(ProviderClient http, ProviderDescription description, ProviderTokens tokens, long untilMs) {}
+    private record Known(OidcHttpClient http, OidcDiscoveryMetadata description, JwtVerifier tokens, long untilMs) {}
 
     /**
      * The beginning of a sign-in.
@@ -123,7 +123,7 @@ public final class OidcProvider {
 
     public Begun begin(long nowMs) throws Refused {
         SignInState state = SignInState.make(random, nowMs + SIGN_IN_MS);
-        ProviderDescription provider = known(nowMs).description();
+        OidcDiscoveryMetadata provider = known(nowMs).description();
         String scopes = config.scopes() == null ? provider.usualScopes() : config.scopes();
         String address = provider.authorization(CodeExchange.form(Map.of(
                 "response_type", "code",
@@ -153,7 +153,7 @@ public final class OidcProvider {
         }
         Map<String, Object> identity = provider.tokens().identity(token, config.clientId(), begun.nonce());
         String access = answer.getValue("access_token") instanceof String text ? text : null;
-        return new PersonSearch(
+        return new OidcIdentityResolver(
                         config.issuer(), config.people(), provider.http(), provider.description(), provider.tokens())
                 .find(identity, access);
     }
@@ -173,11 +173,11 @@ public final class OidcProvider {
             return before;
         }
         try {
-            ProviderClient http = new ProviderClient(trusted());
-            ProviderDescription description = describe(http);
-            ProviderTokens tokens = before != null && before.description().equals(description)
+            OidcHttpClient http = new OidcHttpClient(trusted());
+            OidcDiscoveryMetadata description = describe(http);
+            JwtVerifier tokens = before != null && before.description().equals(description)
                     ? before.tokens()
-                    : new ProviderTokens(description, http);
+                    : new JwtVerifier(description, http);
             Known now = new Known(http, description, tokens, nowMs + DESCRIPTION_MS);
             known = now;
             return now;
@@ -197,9 +197,9 @@ public final class OidcProvider {
         }
     }
 
-    private ProviderDescription describe(ProviderClient http) throws Refused {
+    private OidcDiscoveryMetadata describe(OidcHttpClient http) throws Refused {
         String place = config.issuer().replaceAll("/$", "") + "/.well-known/openid-configuration";
-        ProviderClient.Answer answer = http.ask(ProviderClient.to(place));
+        OidcHttpClient.Answer answer = http.ask(OidcHttpClient.to(place));
         if (answer.status() >= 500) {
             throw Refused.unreachable(place + " returned status " + answer.status(), null);
         }
@@ -207,7 +207,7 @@ public final class OidcProvider {
             throw Refused.setUpWrongly("no OpenID Connect metadata found at " + place + " (" + answer.error()
                     + "); http.oidcIssuer must match the provider's issuer URL exactly");
         }
-        return ProviderDescription.of(
+        return OidcDiscoveryMetadata.of(
                 answer.json(), config.issuer(), config.people().tenants());
     }
 
@@ -223,7 +223,7 @@ public final class OidcProvider {
         } catch (Refused refused) {
             return refused;
         }
-        String words = "the identity provider returned an error: " + ProviderClient.words(error, description);
+        String words = "the identity provider returned an error: " + OidcHttpClient.words(error, description);
         return switch (error) {
             case "access_denied", "login_required", "interaction_required", "consent_required" ->
                 new Refused(Refused.Kind.DECLINED, words, null);
@@ -255,7 +255,7 @@ public final class OidcProvider {
         }
 
         /** @throws OidcProvider.Refused if the provider does not take the code, or does not know these servers */
-        JsonObject tokens(ProviderClient http, ProviderDescription provider, String code, String verifier)
+        JsonObject tokens(OidcHttpClient http, OidcDiscoveryMetadata provider, String code, String verifier)
                 throws OidcProvider.Refused {
             Map<String, String> form = new TreeMap<>(Map.of(
                     "grant_type",
@@ -268,7 +268,7 @@ public final class OidcProvider {
                     verifier));
             String error = "it supports neither client_secret_basic nor client_secret_post";
             for (Proof proof : proofs(provider)) {
-                ProviderClient.Answer answer = http.ask(request(provider.token(), form, proof));
+                OidcHttpClient.Answer answer = http.ask(request(provider.token(), form, proof));
                 if (answer.isOk()) {
                     known = proof;
                     return answer.json();
@@ -285,7 +285,7 @@ public final class OidcProvider {
                     + ". Check that http.oidcClientId, http.oidcClientSecretFile and http.url match the registration");
         }
 
-        private List<Proof> proofs(ProviderDescription provider) {
+        private List<Proof> proofs(OidcDiscoveryMetadata provider) {
             List<Proof> proofs = new ArrayList<>();
             Proof first = known;
             if (first != null) {
@@ -304,7 +304,7 @@ public final class OidcProvider {
         private HttpRequest.Builder request(String address, Map<String, String> form, Proof proof)
                 throws OidcProvider.Refused {
             Map<String, String> all = new TreeMap<>(form);
-            HttpRequest.Builder request = ProviderClient.to(address)
+            HttpRequest.Builder request = OidcHttpClient.to(address)
                     .header("Content-Type", "application/x-www-form-urlencoded")
                     .header("Accept", "application/json");
             if (proof == Proof.FORM) {

@@ -1,7 +1,7 @@
 package io.latchkey.server.security.tls;
 
-import io.latchkey.certificates.ReloadedKey;
-import io.latchkey.certificates.StoreFile;
+import io.latchkey.certificates.KeyStoreSource;
+import io.latchkey.certificates.ReloadingKeyManager;
 import io.vertx.core.net.KeyCertOptions;
 import io.vertx.core.net.NetClientOptions;
 import io.vertx.core.net.TrustOptions;
@@ -22,12 +22,13 @@ public final class ClientTls {
      * @param authorities who must have signed the certificates of servers; null for those whom Java trusts
      * @throws IOException if a file can't be used; the message says which, and why
      */
-    public static SSLContext showing(StoreFile certificate, @Nullable StoreFile authorities) throws IOException {
-        return context(new KeyManager[] {ReloadedKey.of(certificate)}, trust(authorities));
+    public static SSLContext showing(KeyStoreSource certificate, @Nullable KeyStoreSource authorities)
+            throws IOException {
+        return context(new KeyManager[] {ReloadingKeyManager.of(certificate)}, trust(authorities));
     }
 
     /** The same for a program that shows none. */
-    public static SSLContext trusting(StoreFile authorities) throws IOException {
+    public static SSLContext trusting(KeyStoreSource authorities) throws IOException {
         return context(null, trust(authorities));
     }
 
@@ -36,16 +37,16 @@ public final class ClientTls {
      *
      * @param certificate to show; null for none
      */
-    public static NetClientOptions dialing(@Nullable StoreFile certificate, @Nullable StoreFile authorities)
+    public static NetClientOptions dialing(@Nullable KeyStoreSource certificate, @Nullable KeyStoreSource authorities)
             throws IOException {
         return dialing(
                 new NetClientOptions(),
-                certificate == null ? null : ReloadedKey.of(certificate),
-                authorities == null ? null : TrustedAuthorities.of(authorities, null));
+                certificate == null ? null : ReloadingKeyManager.of(certificate),
+                authorities == null ? null : CertificateTrustStore.of(authorities, null));
     }
 
     static NetClientOptions dialing(
-            NetClientOptions options, @Nullable ReloadedKey own, @Nullable TrustedAuthorities trust) {
+            NetClientOptions options, @Nullable ReloadingKeyManager own, @Nullable CertificateTrustStore trust) {
         options.setSsl(true).setHostnameVerificationAlgorithm("HTTPS");
         if (own != null) {
             options.setKeyCertOptions(KeyCertOptions.wrap(own));
@@ -56,8 +57,8 @@ public final class ClientTls {
         return options;
     }
 
-    private static TrustManager @Nullable [] trust(@Nullable StoreFile authorities) throws IOException {
-        return authorities == null ? null : new TrustManager[] {TrustedAuthorities.of(authorities, null)};
+    private static TrustManager @Nullable [] trust(@Nullable KeyStoreSource authorities) throws IOException {
+        return authorities == null ? null : new TrustManager[] {CertificateTrustStore.of(authorities, null)};
     }
 
     static SSLContext context(KeyManager @Nullable [] own, TrustManager @Nullable [] trust) throws IOException {

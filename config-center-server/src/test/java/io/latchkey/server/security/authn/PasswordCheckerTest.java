@@ -3,7 +3,7 @@ package io.latchkey.server.security.authn;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.server.security.authn.PasswordChecker.Outcome;
-import io.latchkey.server.security.authz.AccessRights;
+import io.latchkey.server.security.authz.AccessPolicy;
 import io.latchkey.server.security.authz.PasswordHash;
 import io.latchkey.server.security.authz.User;
 import io.vertx.core.Future;
@@ -37,7 +37,7 @@ class PasswordCheckerTest {
     }
 
     private Future<Outcome> check(User user, int client) {
-        AccessRights rights = new AccessRights(Map.of(user.name(), user), Map.of(), Map.of());
+        AccessPolicy rights = new AccessPolicy(Map.of(user.name(), user), Map.of(), Map.of());
         return checker.check(user.name(), rights, PASSWORD, "10.0.0." + client % 250, "client port", 0);
     }
 
@@ -67,7 +67,7 @@ class PasswordCheckerTest {
     void whoever_is_refused_was_checked_against_a_hash() {
         occupyThreads();
         User disabled = new User("disabled", billing.password(), null, List.of("service"), true);
-        AccessRights rights = new AccessRights(Map.of("disabled", disabled, "billing", billing), Map.of(), Map.of());
+        AccessPolicy rights = new AccessPolicy(Map.of("disabled", disabled, "billing", billing), Map.of(), Map.of());
         List<Future<Outcome>> refused = List.of(
                 checker.check("unknown", rights, PASSWORD, "10.0.0.1", "http", 0),
                 checker.check("disabled", rights, PASSWORD, "10.0.0.2", "http", 0),

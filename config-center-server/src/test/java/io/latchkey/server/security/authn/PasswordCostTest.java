@@ -3,7 +3,7 @@ package io.latchkey.server.security.authn;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.server.security.authn.PasswordChecker.Outcome;
-import io.latchkey.server.security.authz.AccessRights;
+import io.latchkey.server.security.authz.AccessPolicy;
 import io.latchkey.server.security.authz.PasswordHash;
 import io.latchkey.server.security.authz.User;
 import io.vertx.core.Vertx;
@@ -36,7 +36,7 @@ class PasswordCostTest {
         return new User(name, stored, null, List.of("viewer"), disabled);
     }
 
-    private int cost(AccessRights rights, String name, String password, Outcome expected) {
+    private int cost(AccessPolicy rights, String name, String password, Outcome expected) {
         int before = rounds.get();
         assertThat(checker.check(name, rights, password, "10.0.0.1", "http", 0)
                         .toCompletionStage()
@@ -49,7 +49,7 @@ class PasswordCostTest {
     @Test
     void a_check_costs_the_same_whoever_it_is_for() {
         for (int dearest : List.of(1_000, 5_000)) {
-            AccessRights rights = new AccessRights(
+            AccessPolicy rights = new AccessPolicy(
                     Map.of(
                             "old", user("old", 1_000, false),
                             "dear", user("dear", dearest, false),

@@ -51,9 +51,9 @@ class ReadScopeTest {
     void it_says_the_same_as_the_rules() {
         int allowed = 0;
         for (int i = 0; i < CASES / READS; i++) {
-            List<Rule> own = some();
-            List<Rule> everybodys = some();
-            AccessRights rights = rights(own, everybodys);
+            List<Permission> own = some();
+            List<Permission> everybodys = some();
+            AccessPolicy rights = rights(own, everybodys);
             ReadScope scope = rights.readByClient(ANN);
             ReadScope byHttp = rights.readBy(ANN);
             for (int read = 0; read < READS; read++) {
@@ -64,7 +64,7 @@ class ReadScopeTest {
                             .as("%s, %s: %s", own, everybodys, path)
                             .isEqualTo(expected);
                 }
-                assertThat(rights.decide(ANN, Verb.READ, Target.path(path)).allowed())
+                assertThat(rights.decide(ANN, Action.READ, Resource.path(path)).allowed())
                         .as("what explain says of %s: %s", own, path)
                         .isEqualTo(byHttp.of(path) == Sight.ALL);
                 allowed += expected == Sight.ALL ? 1 : 0;
@@ -77,14 +77,14 @@ class ReadScopeTest {
     void of_writes_it_says_the_same_as_the_rules_too() {
         int allowed = 0;
         for (int i = 0; i < CASES / READS; i++) {
-            List<Rule> own = some();
-            List<Rule> everybodys = some();
-            AccessRights rights = rights(own, everybodys);
+            List<Permission> own = some();
+            List<Permission> everybodys = some();
+            AccessPolicy rights = rights(own, everybodys);
             VerbScope scope = rights.writtenByClient(ANN);
             for (int write = 0; write < READS; write++) {
                 String path = path();
-                Target target = Target.path(path);
-                Verb verb = Verb.toWrite(target);
+                Resource target = Resource.path(path);
+                Action verb = Action.toWrite(target);
                 boolean expected = rights.allowsClient(ANN, verb, target);
                 boolean reaches = rights.reachesForClient(ANN, verb, target);
                 assertThat(scope.of(path))
@@ -96,26 +96,26 @@ class ReadScopeTest {
         assertThat(allowed).as("both happen often").isBetween(CASES / 20, CASES - CASES / 10);
     }
 
-    private static AccessRights rights(List<Rule> own, List<Rule> everybodys) {
-        return new AccessRights(
+    private static AccessPolicy rights(List<Permission> own, List<Permission> everybodys) {
+        return new AccessPolicy(
                 Map.of("ann", new User("ann", "hash", null, List.of("own"), false)),
                 Map.of("own", new Role("own", own), Role.ANONYMOUS, new Role(Role.ANONYMOUS, everybodys)),
                 Map.of());
     }
 
-    private static Sight expected(AccessRights rights, String path) {
-        if (rights.allowsClient(ANN, Verb.READ, Target.path(path))) {
+    private static Sight expected(AccessPolicy rights, String path) {
+        if (rights.allowsClient(ANN, Action.READ, Resource.path(path))) {
             return Sight.ALL;
         }
-        return rights.reachesForClient(ANN, Verb.READ, Target.path(path)) && !Target.leadsNowhere(path)
+        return rights.reachesForClient(ANN, Action.READ, Resource.path(path)) && !Resource.leadsNowhere(path)
                 ? Sight.WAY
                 : Sight.NOTHING;
     }
 
-    private List<Rule> some() {
-        List<Rule> rules = new ArrayList<>();
+    private List<Permission> some() {
+        List<Permission> rules = new ArrayList<>();
         for (int i = random.nextInt(4); i > 0; i--) {
-            rules.add(Rule.parse(
+            rules.add(Permission.parse(
                     random.nextInt(10) == 0
                             ? "lock election:orders"
                             : VERBS.get(random.nextInt(VERBS.size())) + SCOPES.get(random.nextInt(SCOPES.size()))));

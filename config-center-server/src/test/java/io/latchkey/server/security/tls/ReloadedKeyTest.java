@@ -3,8 +3,8 @@ package io.latchkey.server.security.tls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.latchkey.certificates.ReloadedKey;
-import io.latchkey.certificates.StoreFile;
+import io.latchkey.certificates.KeyStoreSource;
+import io.latchkey.certificates.ReloadingKeyManager;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +22,7 @@ class ReloadedKeyTest {
     @TempDir
     private static Path dir;
 
-    private static String subject(ReloadedKey keys) {
+    private static String subject(ReloadingKeyManager keys) {
         String alias = keys.chooseEngineServerAlias("EC", null, null);
         return keys.getCertificateChain(alias)[0].getSubjectX500Principal().getName();
     }
@@ -33,7 +33,7 @@ class ReloadedKeyTest {
         TestCertificate one = TestCertificate.make(dir, "one", "ip:127.0.0.1");
         TestCertificate two = TestCertificate.make(dir, "two", "ip:127.0.0.1");
         Path shown = Files.copy(one.store(), dir.resolve("shown.p12"));
-        ReloadedKey keys = ReloadedKey.of(new StoreFile(shown, null, TestCertificate.PASSWORD));
+        ReloadingKeyManager keys = ReloadingKeyManager.of(new KeyStoreSource(shown, null, TestCertificate.PASSWORD));
         assertThat(subject(keys)).isEqualTo("CN=one");
         assertThat(keys.refresh()).as("nothing has changed").isFalse();
 
@@ -46,28 +46,28 @@ class ReloadedKeyTest {
         assertThat(subject(keys)).isEqualTo("CN=two");
 
         Path trusted = Files.copy(one.certificate(), dir.resolve("trusted.crt"));
-        TrustedAuthorities trust = TrustedAuthorities.of(new StoreFile(trusted, null, null), null);
+        CertificateTrustStore trust = CertificateTrustStore.of(new KeyStoreSource(trusted, null, null), null);
         assertThat(trust.refresh()).isFalse();
         Files.writeString(trusted, "nobody");
         assertThatThrownBy(trust::refresh).isInstanceOf(IOException.class);
         Files.copy(two.certificate(), trusted, StandardCopyOption.REPLACE_EXISTING);
         assertThat(trust.refresh()).isTrue();
         X509Certificate issuer = trust.getAcceptedIssuers()[0];
-        assertThat(UserName.COMMON_NAME.in(issuer)).containsExactly("two");
-        assertThat(UserName.DNS_NAME.in(issuer)).isEmpty();
+        assertThat(CertificateNameMapping.COMMON_NAME.in(issuer)).containsExactly("two");
+        assertThat(CertificateNameMapping.DNS_NAME.in(issuer)).isEmpty();
 
-        assertThat(subject(ReloadedKey.of(one.inPem()))).isEqualTo("CN=one");
-        assertThatThrownBy(() -> ReloadedKey.of(new StoreFile(one.certificate(), two.key(), null)))
+        assertThat(subject(ReloadingKeyManager.of(one.inPem()))).isEqualTo("CN=one");
+        assertThatThrownBy(() -> ReloadingKeyManager.of(new KeyStoreSource(one.certificate(), two.key(), null)))
                 .hasMessageContaining("the private key does not match the first certificate");
-        assertThatThrownBy(() -> ReloadedKey.of(new StoreFile(one.certificate(), null, null)))
+        assertThatThrownBy(() -> ReloadingKeyManager.of(new KeyStoreSource(one.certificate(), null, null)))
                 .hasMessageContaining("must contain a private key, but contains a certificate");
-        assertThatThrownBy(() -> ReloadedKey.of(new StoreFile(one.store(), null, "wrong")))
+        assertThatThrownBy(() -> ReloadingKeyManager.of(new KeyStoreSource(one.store(), null, "wrong")))
                 .hasMessageContaining("password");
         Path none = dir.resolve("none.pem");
-        assertThatThrownBy(() -> ReloadedKey.of(new StoreFile(one.certificate(), none, null)))
+        assertThatThrownBy(() -> ReloadingKeyManager.of(new KeyStoreSource(one.certificate(), none, null)))
                 .hasMessage("cannot read " + none + ": file not found");
         Path words = Files.writeString(dir.resolve("words.pem"), "no certificate");
-        assertThatThrownBy(() -> ReloadedKey.of(new StoreFile(words, null, null)))
+        assertThatThrownBy(() -> ReloadingKeyManager.of(new KeyStoreSource(words, null, null)))
                 .hasMessageStartingWith("cannot read certificates or a key from " + words)
                 .hasMessageNotContaining("null");
     }
@@ -86,7 +86,7 @@ class ReloadedKeyTest {
                 + Base64.getMimeEncoder().encodeToString(pkcs1) + "\n-----END RSA PRIVATE KEY-----\n";
         TestCertificate other = TestCertificate.make(dir, "three", "ip:127.0.0.1");
         Path key = Files.writeString(dir.resolve("rsa.key"), pem);
-        assertThatThrownBy(() -> ReloadedKey.of(new StoreFile(other.certificate(), key, null)))
+        assertThatThrownBy(() -> ReloadingKeyManager.of(new KeyStoreSource(other.certificate(), key, null)))
                 .as("read, and found to be of another certificate")
                 .hasMessageContaining("the private key does not match the first certificate");
     }

@@ -3,9 +3,9 @@ package io.latchkey.server.security.tls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.latchkey.certificates.StoreFile;
-import io.latchkey.client.internal.session.Authorities;
-import io.latchkey.server.security.tls.PortTls.RevocationCheck;
+import io.latchkey.certificates.KeyStoreSource;
+import io.latchkey.client.internal.session.SslContextFactory;
+import io.latchkey.server.security.tls.ServerTls.RevocationCheck;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.ClientAuth;
 import io.vertx.core.net.NetServer;
@@ -56,25 +56,25 @@ class RevokedCertificatesTest {
     }
 
     /** Trusts both clients, and what they say of themselves. */
-    private static PortTls port(Path revoked) throws IOException {
+    private static ServerTls port(Path revoked) throws IOException {
         Path both = Files.writeString(
                 dir.resolve("authorities.crt"),
                 Files.readString(robot.certificate()) + Files.readString(other.certificate()));
-        StoreFile authorities = new StoreFile(both, null, null);
-        return PortTls.load(new PortTls.Config(
+        KeyStoreSource authorities = new KeyStoreSource(both, null, null);
+        return ServerTls.load(new ServerTls.Config(
                 server.inPem(),
                 authorities,
                 new RevocationCheck(revoked, false),
                 ClientAuth.REQUIRED,
-                UserName.COMMON_NAME));
+                CertificateNameMapping.COMMON_NAME));
     }
 
     private static SSLContext client(TestCertificate with) throws Exception {
-        return Authorities.trusting(server.certificate(), with.inPem());
+        return SslContextFactory.trusting(server.certificate(), with.inPem());
     }
 
     /** A port that tells each client which name its certificate has. */
-    private static int listen(PortTls tls) {
+    private static int listen(ServerTls tls) {
         NetServer listener = vertx.createNetServer(
                         tls.on(new NetServerOptions().setHost("127.0.0.1").setPort(0)))
                 .connectHandler(socket -> socket.end(io.vertx.core.buffer.Buffer.buffer(
@@ -97,7 +97,7 @@ class RevokedCertificatesTest {
         Path lists = Files.createDirectory(dir.resolve("lists"));
         Path ofRobot = Files.write(lists.resolve("robot.crl"), TestRevocations.of(robot, TOMORROW));
         TestRevocations.write(lists.resolve("other.pem"), TestRevocations.of(other, TOMORROW, robot));
-        PortTls tls = port(lists);
+        ServerTls tls = port(lists);
         int port = listen(tls);
         SSLContext known = client(robot);
         assertThat(told(port, known))
@@ -128,7 +128,7 @@ class RevokedCertificatesTest {
     void a_list_that_is_out_of_date_counts_and_is_told() throws Exception {
         Instant yesterday = Instant.now().minus(1, ChronoUnit.DAYS).truncatedTo(ChronoUnit.SECONDS);
         Path old = TestRevocations.write(dir.resolve("old.pem"), TestRevocations.of(robot, yesterday, robot));
-        PortTls tls = port(old);
+        ServerTls tls = port(old);
         int port = listen(tls);
         assertThat(tls.attention())
                 .isEqualTo("the CRL of CN=robot in " + old + " was due for an update at " + yesterday);
@@ -141,20 +141,20 @@ class RevokedCertificatesTest {
         X509Certificate[] shown = {robot.itself()};
         X509Certificate[] trusted = {other.itself()};
         Instant now = Instant.now();
-        TrustedAuthorities.RevocationLists none = lists(TestRevocations.of(other, TOMORROW));
+        CertificateTrustStore.RevocationLists none = lists(TestRevocations.of(other, TOMORROW));
         none.check(shown, trusted);
         assertThatThrownBy(() -> none.requireCurrent(shown, trusted, now))
                 .hasMessageContaining("has no current CRL from CN=robot");
         none.requireCurrent(shown, shown, now); // trusted himself
-        TrustedAuthorities.RevocationLists current = lists(TestRevocations.of(robot, TOMORROW));
+        CertificateTrustStore.RevocationLists current = lists(TestRevocations.of(robot, TOMORROW));
         current.requireCurrent(shown, trusted, now);
         assertThatThrownBy(() -> current.requireCurrent(shown, trusted, TOMORROW.plusSeconds(1)))
                 .hasMessageContaining("no current CRL");
     }
 
-    private static TrustedAuthorities.RevocationLists lists(byte[] list) throws Exception {
+    private static CertificateTrustStore.RevocationLists lists(byte[] list) throws Exception {
         Path place = Path.of("some.crl");
-        return TrustedAuthorities.RevocationLists.of(place, Map.of(place, list), new X509Certificate[0]);
+        return CertificateTrustStore.RevocationLists.of(place, Map.of(place, list), new X509Certificate[0]);
     }
 
     @Test

@@ -1,6 +1,6 @@
 package io.latchkey.server.security.tls;
 
-import io.latchkey.certificates.StoreFile;
+import io.latchkey.certificates.KeyStoreSource;
 import io.latchkey.server.settings.Setting;
 import io.latchkey.server.settings.Settings;
 import io.netty.pkitesting.CertificateBuilder;
@@ -78,7 +78,7 @@ public record TestCertificate(X509Certificate itself, Path store, Path certifica
     }
 
     /** As a port has it. */
-    public StoreFile inPem() {
-        return new StoreFile(certificate, key, null);
+    public KeyStoreSource inPem() {
+        return new KeyStoreSource(certificate, key, null);
     }
 }

@@ -1,8 +1,8 @@
 package io.latchkey.compat.common;
 
 import io.latchkey.server.common.MemoryAccount;
+import io.latchkey.server.delivery.ConfigSubscriber;
 import io.latchkey.server.delivery.DeliveryTable;
-import io.latchkey.server.delivery.FollowingClient;
 import io.latchkey.server.delivery.SubscriptionCharge;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +25,7 @@ public final class PollingClients {
 
     private record Id(long client, String namespace) {}
 
-    private record Heard(FollowingClient who, SubscriptionCharge charge, long nanos) {
+    private record Heard(ConfigSubscriber who, SubscriptionCharge charge, long nanos) {
         Heard at(long later) {
             return new Heard(who, charge, later);
         }
@@ -42,7 +42,7 @@ public final class PollingClients {
     }
 
     /** It follows a namespace, and has everything up to that zxid. */
-    public void holds(FollowingClient who, long zxid) {
+    public void holds(ConfigSubscriber who, long zxid) {
         Id asking = new Id(who.client(), who.namespace());
         if (who.problem() != null) {
             return;
@@ -67,12 +67,12 @@ public final class PollingClients {
     }
 
     /** It is still there, and says nothing of what it has. */
-    public void hears(FollowingClient who) {
+    public void hears(ConfigSubscriber who) {
         heard.computeIfPresent(new Id(who.client(), who.namespace()), (id, before) -> before.at(nanoClock.getAsLong()));
     }
 
     /** It is still there, and has what it had: up to that zxid, if nobody knows of it any more. */
-    public void stays(FollowingClient who, long zxid) {
+    public void stays(ConfigSubscriber who, long zxid) {
         Id asking = new Id(who.client(), who.namespace());
         if (heard.computeIfPresent(asking, (id, before) -> before.at(nanoClock.getAsLong())) == null) {
             holds(who, zxid);
@@ -80,7 +80,7 @@ public final class PollingClients {
     }
 
     /** It says that it follows no more. One that shares its name is heard again soon. */
-    public void gone(FollowingClient who) {
+    public void gone(ConfigSubscriber who) {
         Heard last = heard.remove(new Id(who.client(), who.namespace()));
         if (last != null) {
             last.charge().release();

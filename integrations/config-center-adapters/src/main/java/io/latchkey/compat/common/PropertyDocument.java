@@ -1,6 +1,6 @@
 package io.latchkey.compat.common;
 
-import io.latchkey.compat.common.KeyFile.MalformedFile;
+import io.latchkey.compat.common.PropertyFileParser.MalformedFile;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,8 +1,8 @@
 package io.latchkey.compat.common;
 
 import io.latchkey.server.common.MemoryAccount;
-import io.latchkey.server.http.support.HttpLoop;
-import io.latchkey.server.http.support.Problem;
+import io.latchkey.server.http.support.HttpLoopContext;
+import io.latchkey.server.http.support.ProblemException;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.NamespaceUse;
 import io.vertx.core.Future;
@@ -33,21 +33,21 @@ final class RenderQueue {
     private record Task(long bytes, long queuedNanos, Promise<?> result, Supplier<Future<?>> start) {}
 
     private final Vertx vertx;
-    private final HttpLoop loop;
+    private final HttpLoopContext loop;
     private final MemoryAccount account;
     private final Deque<Task> waiting = new ArrayDeque<>();
     private boolean retrying;
 
-    RenderQueue(Vertx vertx, HttpLoop loop) {
+    RenderQueue(Vertx vertx, HttpLoopContext loop) {
         this.vertx = vertx;
         this.loop = loop;
         this.account = loop.dependencies().ledger().rendering;
     }
 
-    /** Runs work that reads all values of the namespaces. Fails with a {@link Problem} if it cannot fit in the heap. */
-    <T> Future<T> render(Collection<SeenNamespace> namespaces, Callable<T> work) {
+    /** Runs work that reads all values of the namespaces. Fails with a {@link ProblemException} if it cannot fit in the heap. */
+    <T> Future<T> render(Collection<ClientNamespaceView> namespaces, Callable<T> work) {
         long bytes = 0;
-        for (SeenNamespace namespace : namespaces) {
+        for (ClientNamespaceView namespace : namespaces) {
             NamespaceUse use = namespace.tree().namespaceUse(namespace.name());
             bytes += COPIES * (use.bytes() + KEY_BYTES * use.nodes());
         }
@@ -59,7 +59,7 @@ final class RenderQueue {
         if (bytes > 2 * account.limit() + unusedByData) {
             account.rejected();
             return Future.failedFuture(
-                    Problem.overloaded(
+                    ProblemException.overloaded(
                             "the namespaces of this application need about " + bytes / 1_000_000
                                     + " MB of heap to be sent in one response, which is not available; split them, free memory, or increase the heap"));
         }
@@ -76,7 +76,9 @@ final class RenderQueue {
     private void startNext() {
         while (!waiting.isEmpty() && System.nanoTime() - waiting.element().queuedNanos() > WAIT_NANOS_MAX) {
             account.rejected();
-            waiting.remove().result().fail(Problem.overloaded("too many large responses are being built; retry later"));
+            waiting.remove()
+                    .result()
+                    .fail(ProblemException.overloaded("too many large responses are being built; retry later"));
         }
         while (!waiting.isEmpty() && (account.hasRoom(waiting.element().bytes()) || account.used() == 0)) {
             Task task = waiting.remove();

@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnknownFieldSet;
 import com.google.protobuf.UnknownFieldSet.Field;
-import io.latchkey.server.http.support.Problem;
+import io.latchkey.server.http.support.ProblemException;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
@@ -77,12 +77,12 @@ record GrpcPayload(String type, Map<String, String> headers, JsonObject body) {
     /**
      * A field of a body; empty if it is missing or null.
      *
-     * @throws Problem if it is no text
+     * @throws ProblemException if it is no text
      */
     static String text(JsonObject body, String field) {
         Object value = body.getValue(field);
         if (value != null && !(value instanceof String)) {
-            throw Problem.badRequest("\"" + field + "\" must be a string");
+            throw ProblemException.badRequest("\"" + field + "\" must be a string");
         }
         return value == null ? "" : (String) value;
     }

@@ -1,7 +1,7 @@
 package io.latchkey.compat.nacos;
 
 import io.latchkey.server.config.ConfigKey;
-import io.latchkey.server.http.support.Problem;
+import io.latchkey.server.http.support.ProblemException;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,12 +32,12 @@ record NacosKey(String dataId, String group, @Nullable String tenant) {
         return group.isEmpty() || group.equals(DEFAULT_GROUP) ? dataId : group + "/" + dataId;
     }
 
-    /** @throws Problem if there can't be such a key */
+    /** @throws ProblemException if there can't be such a key */
     ConfigKey checked() {
         ConfigKey key = new ConfigKey(namespace(), name());
         String problem = dataId.isEmpty() ? "dataId is required" : key.problem();
         if (problem != null) {
-            throw Problem.badName("invalid key '" + name() + "' in '" + namespace() + "': " + problem);
+            throw ProblemException.badName("invalid key '" + name() + "' in '" + namespace() + "': " + problem);
         }
         return key;
     }
@@ -45,7 +45,7 @@ record NacosKey(String dataId, String group, @Nullable String tenant) {
     /** The same of one that is to be published, which other servers of Nacos' clients have to take too. */
     ConfigKey publishable() {
         if (!NAMES.matcher(dataId).matches() || !NAMES.matcher(group).matches()) {
-            throw Problem.badName(
+            throw ProblemException.badName(
                     "group '" + group + "' and dataId '" + dataId + "' must consist of letters, digits and . : _ -");
         }
         return checked();
@@ -71,7 +71,7 @@ record NacosKey(String dataId, String group, @Nullable String tenant) {
             }
         }
         if (all.isEmpty()) {
-            throw Problem.badRequest("Listening-Configs must list at least one configuration");
+            throw ProblemException.badRequest("Listening-Configs must list at least one configuration");
         }
         return all;
     }

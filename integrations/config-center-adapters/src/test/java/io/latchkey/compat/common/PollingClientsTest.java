@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.server.common.MemoryBudget;
 import io.latchkey.server.common.MemoryLedger;
+import io.latchkey.server.delivery.ConfigSubscriber;
 import io.latchkey.server.delivery.DeliveryTable;
-import io.latchkey.server.delivery.FollowingClient;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -17,8 +17,8 @@ class PollingClientsTest {
     private final PollingClients polling =
             new PollingClients(deliveries, new MemoryLedger(new MemoryBudget(128 << 20)).watches, () -> 1);
 
-    private static FollowingClient client(int number) {
-        return new FollowingClient(number, 0, "shop", "", "app-" + number, "one", "127.0.0.1", Map.of());
+    private static ConfigSubscriber client(int number) {
+        return new ConfigSubscriber(number, 0, "shop", "", "app-" + number, "one", "127.0.0.1", Map.of());
     }
 
     @Test

@@ -1,6 +1,6 @@
 package io.latchkey.server.http;
 
-import static io.latchkey.server.http.Served.json;
+import static io.latchkey.server.http.HttpTestServer.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.server.settings.Setting;
@@ -19,7 +19,7 @@ import javax.crypto.spec.SecretKeySpec;
 import org.junit.jupiter.api.Test;
 
 /** Apollo's clients sign requests with a secret that reads, and does nothing else. */
-class ApolloSecretTest extends WithUsers {
+class ApolloSecretTest extends AuthenticatedServerTestBase {
     private static final String TOKENS = "/api/v1/access/tokens";
     private static final String PATH = "/apollo/configs/orders/default/application?ip=10.0.0.1";
 

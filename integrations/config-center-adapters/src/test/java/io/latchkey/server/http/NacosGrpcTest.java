@@ -21,7 +21,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** What clients of Nacos are answered that speak gRPC, beyond what they ask for when all is well. */
-class NacosGrpcTest extends WithUsers {
+class NacosGrpcTest extends AuthenticatedServerTestBase {
     private static final int KEYS = 3_000;
 
     @Override
@@ -34,14 +34,15 @@ class NacosGrpcTest extends WithUsers {
         somebody(name, rules);
         HttpResponse<String> signedIn = server.send(server.request("/nacos/v3/auth/user/login?username=" + name)
                 .header("Content-Type", "application/x-www-form-urlencoded")
-                .POST(Served.body("password=" + PASSWORD.replace(' ', '+'))));
-        return new GrpcConnection(server.nacosPort(), Served.json(signedIn).getString("accessToken"));
+                .POST(HttpTestServer.body("password=" + PASSWORD.replace(' ', '+'))));
+        return new GrpcConnection(
+                server.nacosPort(), HttpTestServer.json(signedIn).getString("accessToken"));
     }
 
     private void publish(String key, String value) {
         server.send(server.request("/api/v1/namespaces/orders/keys/" + key)
                 .header("Authorization", admin)
-                .PUT(Served.body(value)));
+                .PUT(HttpTestServer.body(value)));
     }
 
     @Test
@@ -89,7 +90,7 @@ class NacosGrpcTest extends WithUsers {
     }
 
     private long charged(String account) {
-        return Served.json(server.send(server.request("/api/v1/memory")
+        return HttpTestServer.json(server.send(server.request("/api/v1/memory")
                         .header("Authorization", admin)
                         .GET()))
                 .getJsonArray("accounts")
@@ -139,7 +140,7 @@ class NacosGrpcTest extends WithUsers {
         HttpResponse<String> byHttp1 = server.send(
                 HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + server.nacosPort() + "/Request/request"))
                         .version(HttpClient.Version.HTTP_1_1)
-                        .POST(Served.body("")));
+                        .POST(HttpTestServer.body("")));
         assertThat(byHttp1.statusCode()).isEqualTo(505);
     }
 
@@ -167,7 +168,7 @@ class NacosGrpcTest extends WithUsers {
     }
 
     private JsonObject delivery() {
-        return Served.json(get("/api/v1/namespaces/orders/delivery", admin));
+        return HttpTestServer.json(get("/api/v1/namespaces/orders/delivery", admin));
     }
 
     @Test

@@ -3,7 +3,7 @@ package io.latchkey.server.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.compat.nacos.GrpcConnection;
-import io.latchkey.server.http.support.OtherCenters.OtherCenter;
+import io.latchkey.server.http.support.CompatConfig.OtherCenter;
 import io.latchkey.server.settings.Settings;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -111,9 +111,9 @@ class RealServersTest {
                     .forEach(header ->
                             request.header(header.getKey(), header.getValue().toString()));
             return comparable(http.send(
-                    request.method(words[0], Served.body(Objects.requireNonNullElse(form, "")))
+                    request.method(words[0], HttpTestServer.body(Objects.requireNonNullElse(form, "")))
                             .build(),
-                    Served.TEXT));
+                    HttpTestServer.TEXT));
         }
     }
 
@@ -174,12 +174,12 @@ class RealServersTest {
         return new JsonObject(all);
     }
 
-    private static Served serve(OtherCenter center) {
-        return new Served(Map.of(Settings.HTTP_CLIENTS_OF, center.word()));
+    private static HttpTestServer serve(OtherCenter center) {
+        return new HttpTestServer(Map.of(Settings.HTTP_CLIENTS_OF, center.word()));
     }
 
     /** @param prefix below which ours stands in for the other */
-    private static void compare(String name, Served ours, String prefix) throws Exception {
+    private static void compare(String name, HttpTestServer ours, String prefix) throws Exception {
         Path file = KEPT.resolve(name + ".json");
         JsonObject kept = new JsonObject(Files.readString(file));
         String real = System.getProperty("real." + name);
@@ -213,7 +213,7 @@ class RealServersTest {
 
     @Test
     void as_spring_cloud_config() throws Exception {
-        try (Served ours = serve(OtherCenter.SPRING_CLOUD_CONFIG)) {
+        try (HttpTestServer ours = serve(OtherCenter.SPRING_CLOUD_CONFIG)) {
             JsonObject files = new JsonObject(Files.readString(KEPT.resolve("spring.json"))).getJsonObject("files");
             String folder = System.getProperty("real.spring.files");
             for (String name : files.fieldNames()) {
@@ -231,7 +231,7 @@ class RealServersTest {
 
     @Test
     void as_nacos() throws Exception {
-        try (Served ours = serve(OtherCenter.NACOS)) {
+        try (HttpTestServer ours = serve(OtherCenter.NACOS)) {
             compare("nacos", ours, "");
         }
     }

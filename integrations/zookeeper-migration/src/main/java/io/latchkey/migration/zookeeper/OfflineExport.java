@@ -1,16 +1,16 @@
 package io.latchkey.migration.zookeeper;
 
 import io.latchkey.protocol.ZPath;
-import io.latchkey.server.backup.DataSet;
-import io.latchkey.server.backup.FolderOwner;
-import io.latchkey.server.backup.Progress;
-import io.latchkey.zab.platform.BusyFiles;
+import io.latchkey.server.backup.DirectoryOwner;
+import io.latchkey.server.backup.OfflineServerData;
+import io.latchkey.server.backup.ProgressListener;
+import io.latchkey.zab.platform.RetryingFileOps;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.DataTree;
+import io.latchkey.zab.tree.HiddenDefaultNodes;
 import io.latchkey.zab.tree.NodeKind;
 import io.latchkey.zab.tree.Session;
 import io.latchkey.zab.tree.TimeToLive;
-import io.latchkey.zab.tree.UnusedNodes;
 import io.latchkey.zab.tree.ZNode;
 import java.io.BufferedOutputStream;
 import java.io.DataOutputStream;
@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param progress is told how far the work is
  */
-public record OfflineExport(Progress progress) {
+public record OfflineExport(ProgressListener progress) {
     private static final String FOLDER = "version-2";
 
     /**
@@ -59,10 +59,10 @@ public record OfflineExport(Progress progress) {
     public Outcome run(Path dataDir, @Nullable Path logDir, Path to) throws IOException {
         Path folder = to.resolve(FOLDER);
         refuseIfUsed(folder);
-        DataTree tree = DataSet.read(dataDir, logDir).last(progress);
+        DataTree tree = OfflineServerData.read(dataDir, logDir).last(progress);
         Path file = folder.resolve("snapshot." + Long.toHexString(tree.zxid()));
         progress.tell("writing " + file);
-        FolderOwner owner = FolderOwner.of(folder);
+        DirectoryOwner owner = DirectoryOwner.of(folder);
         Files.createDirectories(folder);
         Path unfinished = folder.resolve("unfinished");
         ZooKeeperSnapshotWriter writer = new ZooKeeperSnapshotWriter(tree, progress);
@@ -75,7 +75,7 @@ public record OfflineExport(Progress progress) {
             channel.force(true);
         }
         owner.give(List.of(unfinished));
-        BusyFiles.move(unfinished, file);
+        RetryingFileOps.move(unfinished, file);
         return new Outcome(
                 file, tree.zxid(), writer.nodeCount(), tree.sessions().size(), writer.mortalCount());
     }
@@ -110,12 +110,12 @@ public record OfflineExport(Progress progress) {
         private static final byte[] NO_BYTES = {};
 
         private final DataTree tree;
-        private final Progress progress;
+        private final ProgressListener progress;
         private final Map<List<Acl>, Long> acls = new LinkedHashMap<>();
         private int nodes;
         private int mortal;
 
-        ZooKeeperSnapshotWriter(DataTree tree, Progress progress) {
+        ZooKeeperSnapshotWriter(DataTree tree, ProgressListener progress) {
             this.tree = tree;
             this.progress = progress;
         }
@@ -194,7 +194,7 @@ public record OfflineExport(Progress progress) {
                 visitor.visit(at.path, at.node);
                 if (at.node.childCount() > 0) {
                     ZNode once = at.node.passing();
-                    for (String name : new ArrayList<>(UnusedNodes.childNames(at.path, once))) {
+                    for (String name : new ArrayList<>(HiddenDefaultNodes.childNames(at.path, once))) {
                         ZNode child = Objects.requireNonNull(once.child(name));
                         String path = ZPath.child(at.path, name);
                         if (!path.equals(OWN) && child.kind() != NodeKind.TOMBSTONE) {

@@ -1,13 +1,13 @@
 package io.latchkey.migration.zookeeper;
 
-import io.latchkey.migration.zookeeper.FieldInput.DamagedFile;
+import io.latchkey.migration.zookeeper.JuteFileReader.DamagedFile;
 import io.latchkey.server.backup.ImportTarget;
-import io.latchkey.server.backup.Progress;
+import io.latchkey.server.backup.ProgressListener;
 import io.latchkey.server.common.WallClock;
 import io.latchkey.zab.core.Zxid;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.DataTree;
-import io.latchkey.zab.tree.NewBeginning;
+import io.latchkey.zab.tree.RestoreMarker;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -22,11 +22,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Makes the data directory of a Latchkey server from the files of a ZooKeeper server. */
 public final class OfflineImport {
-    private final Progress progress;
+    private final ProgressListener progress;
     private final List<String> notices = new ArrayList<>();
 
     /** @param progress is told how far the work is */
-    public OfflineImport(Progress progress) {
+    public OfflineImport(ProgressListener progress) {
         this.progress = progress;
     }
 
@@ -56,8 +56,8 @@ public final class OfflineImport {
         DataTree tree = transfer(found);
         progress.tell("writing " + to);
         long epoch = Math.max(Math.max(files.epoch(), Zxid.epoch(tree.zxid())), 1);
-        long promised = NewBeginning.epoch(epoch + NewBeginning.EPOCHS_AHEAD, WallClock.nowMs());
-        target.write(NewBeginning.of(tree), epoch, promised); // another Latchkey may have been here before
+        long promised = RestoreMarker.epoch(epoch + RestoreMarker.EPOCHS_AHEAD, WallClock.nowMs());
+        target.write(RestoreMarker.of(tree), epoch, promised); // another Latchkey may have been here before
         return new Outcome(tree.zxid(), znodes, tree.sessions().size(), tree.ephemeralCount(), List.copyOf(notices));
     }
 
@@ -67,7 +67,7 @@ public final class OfflineImport {
     }
 
     private DataTree transfer(ZooKeeperTree found) throws IOException {
-        TreeTransfer transfer = new TreeTransfer(found, progress);
+        TreeConverter transfer = new TreeConverter(found, progress);
         // a tree without any transaction would have no place in a history, so it gets the first zxid
         DataTree tree = transfer.run(Math.max(found.zxid(), Zxid.of(0, 1)));
         if (transfer.closedNodes() > 0) {
@@ -88,7 +88,7 @@ public final class OfflineImport {
         for (ZooKeeperFiles.Named log : logsAfter(files, snapshot)) {
             progress.tell("replaying " + log.file());
             try (InputStream stream = Files.newInputStream(log.file())) {
-                ZooKeeperLog txns = new ZooKeeperLog(log, new FieldInput(stream));
+                ZooKeeperLog txns = new ZooKeeperLog(log, new JuteFileReader(stream));
                 for (byte[] txn = txns.first(); txn != null; txn = txns.next()) {
                     long zxid = TxnReplay.zxid(txn);
                     if (zxid > snapshot) {
@@ -172,7 +172,7 @@ public final class OfflineImport {
      * One log file: a head, then transactions, each with a checksum before it and a {@code B} behind it, then zeros,
      * since ZooKeeper makes its files longer in advance.
      */
-    private record ZooKeeperLog(ZooKeeperFiles.Named log, FieldInput in) {
+    private record ZooKeeperLog(ZooKeeperFiles.Named log, JuteFileReader in) {
         private static final int MAGIC = 0x5a4b_4c47; // "ZKLG"
         private static final int WHOLE = 'B';
 
@@ -249,7 +249,7 @@ public final class OfflineImport {
 
         /** The zxid of a transaction. */
         static long zxid(byte[] txn) throws IOException {
-            FieldInput in = new FieldInput(txn);
+            JuteFileReader in = new JuteFileReader(txn);
             in.int64();
             in.int32();
             return in.int64();
@@ -257,7 +257,7 @@ public final class OfflineImport {
 
         /** @throws DamagedFile if ZooKeeper 3.4 to 3.9 has no such transaction */
         void apply(byte[] txn) throws IOException {
-            FieldInput in = new FieldInput(txn);
+            JuteFileReader in = new JuteFileReader(txn);
             long session = in.int64();
             in.int32(); // the number that the client gave to the request
             Head head = new Head(session, in.int64(), in.int64());
@@ -271,14 +271,14 @@ public final class OfflineImport {
             tree.seen(head.zxid);
         }
 
-        private void applyAll(Head head, FieldInput in) throws IOException {
+        private void applyAll(Head head, JuteFileReader in) throws IOException {
             int count = in.int32();
             List<Integer> types = new ArrayList<>();
-            List<FieldInput> parts = new ArrayList<>();
+            List<JuteFileReader> parts = new ArrayList<>();
             for (int i = 0; i < count; i++) {
                 types.add(in.int32());
                 byte[] part = in.buffer();
-                parts.add(new FieldInput(part == null ? new byte[0] : part));
+                parts.add(new JuteFileReader(part == null ? new byte[0] : part));
             }
             if (types.contains(ERROR)) {
                 return; // the whole transaction was refused
@@ -288,7 +288,7 @@ public final class OfflineImport {
             }
         }
 
-        private void applyOne(Head head, int type, FieldInput in) throws IOException {
+        private void applyOne(Head head, int type, JuteFileReader in) throws IOException {
             switch (type) {
                 case CREATE, CREATE_2, CREATE_CONTAINER, CREATE_TTL -> create(head, type, in);
                 case DELETE, DELETE_CONTAINER -> tree.delete(in.string(), head.zxid);
@@ -304,7 +304,7 @@ public final class OfflineImport {
             }
         }
 
-        private void create(Head head, int type, FieldInput in) throws IOException {
+        private void create(Head head, int type, JuteFileReader in) throws IOException {
             String path = in.string();
             byte[] data = in.buffer();
             List<Acl> acl = acl(in);
@@ -318,14 +318,14 @@ public final class OfflineImport {
         }
 
         /** Uses the same list for nodes with the same ACL, since many nodes have the same one. */
-        private List<Acl> acl(FieldInput in) throws IOException {
+        private List<Acl> acl(JuteFileReader in) throws IOException {
             List<Acl> acl = in.acl();
             List<Acl> known = acl.equals(Acl.OPEN) ? Acl.OPEN : acls.putIfAbsent(acl, acl);
             return known == null ? acl : known;
         }
 
         /** Versions before 3.6 don't write these paths. In their place there may be a digest, which has no paths. */
-        private static List<String> paths(FieldInput in) throws IOException {
+        private static List<String> paths(JuteFileReader in) throws IOException {
             List<String> paths = new ArrayList<>();
             int count = in.left() < Integer.BYTES ? 0 : in.int32();
             for (int i = 0; i < count; i++) {

@@ -1,6 +1,6 @@
 package io.latchkey.migration.zookeeper;
 
-import io.latchkey.migration.zookeeper.FieldInput.DamagedFile;
+import io.latchkey.migration.zookeeper.JuteFileReader.DamagedFile;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;

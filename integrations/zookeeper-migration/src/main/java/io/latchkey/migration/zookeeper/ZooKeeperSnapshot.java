@@ -1,7 +1,7 @@
 package io.latchkey.migration.zookeeper;
 
-import io.latchkey.migration.zookeeper.FieldInput.DamagedFile;
-import io.latchkey.server.backup.Progress;
+import io.latchkey.migration.zookeeper.JuteFileReader.DamagedFile;
+import io.latchkey.server.backup.ProgressListener;
 import io.latchkey.zab.tree.Acl;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -35,20 +35,20 @@ final class ZooKeeperSnapshot {
     /** Stands in place of the next node's path, and marks the end. */
     static final String END = "/";
 
-    private final FieldInput in;
-    private final Progress progress;
+    private final JuteFileReader in;
+    private final ProgressListener progress;
     private final Map<Long, List<Acl>> acls = new HashMap<>();
 
-    private ZooKeeperSnapshot(FieldInput in, Progress progress) {
+    private ZooKeeperSnapshot(JuteFileReader in, ProgressListener progress) {
         this.in = in;
         this.progress = progress;
         acls.put(OPEN_ACL, Acl.OPEN);
     }
 
     /** @throws DamagedFile if the file is incomplete or damaged */
-    static ZooKeeperTree read(ZooKeeperFiles.Named snapshot, Progress progress) throws IOException {
+    static ZooKeeperTree read(ZooKeeperFiles.Named snapshot, ProgressListener progress) throws IOException {
         try (InputStream stream = open(snapshot.file())) {
-            return new ZooKeeperSnapshot(new FieldInput(stream), progress).read(snapshot.zxid());
+            return new ZooKeeperSnapshot(new JuteFileReader(stream), progress).read(snapshot.zxid());
         } catch (EOFException e) {
             throw new DamagedFile(
                     "the file is truncated; ZooKeeper stopped while writing it, or the copy is incomplete");

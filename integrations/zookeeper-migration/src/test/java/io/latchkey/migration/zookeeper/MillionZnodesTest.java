@@ -2,8 +2,8 @@ package io.latchkey.migration.zookeeper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.latchkey.server.backup.DataSet;
-import io.latchkey.server.backup.Verification;
+import io.latchkey.server.backup.DataVerifier;
+import io.latchkey.server.backup.OfflineServerData;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -50,10 +50,10 @@ class MillionZnodesTest {
         System.out.println("import: " + (System.nanoTime() - start) / 1_000_000 + " ms");
         assertThat(outcome.znodes()).isEqualTo(theirs.getNodeCount() - 1);
         assertThat(told).contains("read 1,000,000 znodes", "made 1,000,000 znodes");
-        assertThat(SameTree.check(
+        assertThat(TreeComparison.check(
                         theirs,
-                        Objects.requireNonNull(
-                                Verification.of(DataSet.read(data, null)).tree())))
+                        Objects.requireNonNull(DataVerifier.of(OfflineServerData.read(data, null))
+                                .tree())))
                 .isEqualTo(outcome.znodes());
         start = System.nanoTime();
         OfflineExport.Outcome back = new OfflineExport(told::add).run(data, null, dir.resolve("back"));

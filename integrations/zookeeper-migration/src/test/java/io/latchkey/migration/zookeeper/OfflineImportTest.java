@@ -3,8 +3,8 @@ package io.latchkey.migration.zookeeper;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.latchkey.server.backup.DataSet;
-import io.latchkey.server.backup.Verification;
+import io.latchkey.server.backup.DataVerifier;
+import io.latchkey.server.backup.OfflineServerData;
 import io.latchkey.zab.tree.DataTree;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -52,7 +52,7 @@ class OfflineImportTest {
 
     /** As {@code latchkey inspect} reads it: all checksums and digests are looked at. */
     private DataTree imported(long seed) throws IOException {
-        Verification verified = Verification.of(DataSet.read(dir.resolve("data" + seed), null));
+        DataVerifier verified = DataVerifier.of(OfflineServerData.read(dir.resolve("data" + seed), null));
         assertThat(verified.problems()).isEmpty();
         return Objects.requireNonNull(verified.tree());
     }
@@ -71,7 +71,7 @@ class OfflineImportTest {
                 history.snapshot();
                 history.go((int) seed % 3 * 10);
                 DataTree ours = read(seed);
-                assertThat(SameTree.check(history.tree(), ours))
+                assertThat(TreeComparison.check(history.tree(), ours))
                         .isEqualTo(history.tree().getNodeCount() - 1);
                 assertThat(ours.zxid()).isEqualTo(history.zxid());
                 assertThat(ours.sessions())
@@ -90,7 +90,7 @@ class OfflineImportTest {
             history.go(3_000);
             history.snapshot();
             Files.delete(dir.resolve("zk1/version-2/snapshot.0" + mode.getFileExtension()));
-            SameTree.check(history.tree(), read(1));
+            TreeComparison.check(history.tree(), read(1));
         }
     }
 
@@ -146,7 +146,7 @@ class OfflineImportTest {
             }
             OfflineImport.Outcome outcome = importOf(1);
             assertThat(outcome.notices()).singleElement().asString().contains(newest + ": the file is truncated");
-            SameTree.check(history.tree(), imported(1));
+            TreeComparison.check(history.tree(), imported(1));
             Files.delete(dir.resolve("zk1/version-2/snapshot.0"));
             assertThatThrownBy(() -> importOf(1)).hasMessageContaining("already exists and will not be overwritten");
         }
@@ -167,7 +167,7 @@ class OfflineImportTest {
             assertThat(files.restore(theirs, sessions, (header, txn, digest) -> {}))
                     .isEqualTo(history.zxid());
             files.close();
-            assertThat(SameTree.check(theirs, ours)).isEqualTo(outcome.znodes());
+            assertThat(TreeComparison.check(theirs, ours)).isEqualTo(outcome.znodes());
             assertThat(sessions).isEqualTo(history.sessions());
             assertThatThrownBy(() -> new OfflineExport(told::add).run(dir.resolve("data1"), null, back))
                     .hasMessageContaining("already exists");

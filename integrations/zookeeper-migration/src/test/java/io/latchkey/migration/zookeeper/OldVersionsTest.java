@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.DataTree;
+import io.latchkey.zab.tree.HiddenDefaultNodes;
 import io.latchkey.zab.tree.Stat;
 import io.latchkey.zab.tree.TimeToLive;
-import io.latchkey.zab.tree.UnusedNodes;
 import io.latchkey.zab.tree.ZNode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -59,7 +59,7 @@ class OldVersionsTest {
     }
 
     private static String told(String path, ZNode node) {
-        Stat s = UnusedNodes.stat(path, node);
+        Stat s = HiddenDefaultNodes.stat(path, node);
         StringBuilder acl = new StringBuilder();
         for (Acl entry : TimeToLive.without(node.acl())) {
             acl.append(acl.isEmpty() ? "" : ",")

@@ -1,9 +1,9 @@
 package io.latchkey.client.internal.barrier;
 
 import io.latchkey.client.DBarrier;
-import io.latchkey.client.internal.recipe.NamedNode;
-import io.latchkey.client.internal.recipe.NodeWait;
-import io.latchkey.client.internal.session.ClientCore;
+import io.latchkey.client.internal.recipe.NodeConditionWait;
+import io.latchkey.client.internal.recipe.RecipePath;
+import io.latchkey.client.internal.session.SharedClientState;
 import io.latchkey.client.internal.watch.NodeState;
 import io.latchkey.client.internal.watch.NodeWatches;
 import java.time.Duration;
@@ -12,15 +12,15 @@ import java.util.concurrent.CompletionStage;
 
 /** A barrier is a node that exists or not. */
 public final class NodeBarrier implements DBarrier {
-    private final ClientCore core;
+    private final SharedClientState core;
     private final NodeWatches watches;
-    private final NamedNode at;
+    private final RecipePath at;
 
     /** By its name. */
-    public NodeBarrier(ClientCore core, NodeWatches watches, String name) {
+    public NodeBarrier(SharedClientState core, NodeWatches watches, String name) {
         this.core = core;
         this.watches = watches;
-        this.at = new NamedNode(core.options().lockRoot(), "_barriers", name);
+        this.at = new RecipePath(core.options().lockRoot(), "_barriers", name);
     }
 
     @Override
@@ -36,8 +36,8 @@ public final class NodeBarrier implements DBarrier {
         return at.remove(core, "barrier " + name());
     }
 
-    private NodeWait removal(Duration atMost) {
-        return new NodeWait(watches, "barrier " + name(), at.path(), NodeState::absent, atMost);
+    private NodeConditionWait removal(Duration atMost) {
+        return new NodeConditionWait(watches, "barrier " + name(), at.path(), NodeState::absent, atMost);
     }
 
     @Override

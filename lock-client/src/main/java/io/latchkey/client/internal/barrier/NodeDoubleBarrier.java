@@ -6,15 +6,15 @@ import io.latchkey.client.DDoubleBarrier;
 import io.latchkey.client.LatchkeyException;
 import io.latchkey.client.LeaseLostException;
 import io.latchkey.client.LossReason;
-import io.latchkey.client.internal.recipe.Failures;
-import io.latchkey.client.internal.recipe.NamedNode;
+import io.latchkey.client.internal.recipe.ClientExceptions;
+import io.latchkey.client.internal.recipe.PendingOperation;
 import io.latchkey.client.internal.recipe.Recipe;
-import io.latchkey.client.internal.recipe.Wait;
-import io.latchkey.client.internal.session.ClientCore;
-import io.latchkey.client.internal.session.Code;
+import io.latchkey.client.internal.recipe.RecipePath;
 import io.latchkey.client.internal.session.NodeStat;
+import io.latchkey.client.internal.session.ResultCode;
 import io.latchkey.client.internal.session.ServerSession;
 import io.latchkey.client.internal.session.SessionListener;
+import io.latchkey.client.internal.session.SharedClientState;
 import io.latchkey.client.internal.session.ZkRequest;
 import io.latchkey.client.internal.watch.NodeState;
 import io.latchkey.client.internal.watch.NodeWatches;
@@ -40,11 +40,11 @@ public final class NodeDoubleBarrier implements DDoubleBarrier {
     private static final int MEMBERS_MAX = 1_000;
 
     private final NodeWatches watches;
-    private final NamedNode at;
+    private final RecipePath at;
     private final int members;
 
     /** By its name. */
-    public NodeDoubleBarrier(ClientCore core, NodeWatches watches, String name, int members) {
+    public NodeDoubleBarrier(SharedClientState core, NodeWatches watches, String name, int members) {
         List<String> levels = Arrays.asList(name.split("/", -1));
         if (levels.lastIndexOf(EnterAttempt.READY) > 0) {
             throw new IllegalArgumentException("'" + EnterAttempt.READY
@@ -55,7 +55,7 @@ public final class NodeDoubleBarrier implements DDoubleBarrier {
                     "the number of barrier members must be between 1 and " + MEMBERS_MAX + ", but is " + members);
         }
         this.watches = watches;
-        this.at = new NamedNode(core.options().lockRoot(), "_double_barriers", name);
+        this.at = new RecipePath(core.options().lockRoot(), "_double_barriers", name);
         this.members = members;
     }
 
@@ -98,7 +98,7 @@ public final class NodeDoubleBarrier implements DDoubleBarrier {
         /** The zxid that has created the own node; 0 before it was seen. */
         private long since;
 
-        EnterAttempt(NodeWatches watches, NamedNode at, int members, Duration atMost) {
+        EnterAttempt(NodeWatches watches, RecipePath at, int members, Duration atMost) {
             super(
                     watches,
                     "double barrier " + at.name(),
@@ -169,7 +169,7 @@ public final class NodeDoubleBarrier implements DDoubleBarrier {
         private Attendance enter(long ready) {
             ServerSession session = home;
             if (session == null || !session.alive()) {
-                throw Failures.of(core, what, Code.SESSION_EXPIRED);
+                throw ClientExceptions.of(core, what, ResultCode.SESSION_EXPIRED);
             }
             EnteredMember entered = new EnteredMember(watches, at, own, session, ready);
             entered.listen();
@@ -202,7 +202,7 @@ public final class NodeDoubleBarrier implements DDoubleBarrier {
         private long ready;
         private boolean begun;
 
-        LeaveAttempt(NodeWatches watches, NamedNode at, String own, ServerSession session, long ready) {
+        LeaveAttempt(NodeWatches watches, RecipePath at, String own, ServerSession session, long ready) {
             super(watches, "double barrier " + at.name(), at, List.of(own, READY), false);
             this.session = session;
             this.home = session;
@@ -295,9 +295,9 @@ public final class NodeDoubleBarrier implements DDoubleBarrier {
             LOST
         }
 
-        private final ClientCore core;
+        private final SharedClientState core;
         private final NodeWatches watches;
-        private final NamedNode at;
+        private final RecipePath at;
         private final String own;
         private final ServerSession home;
         private final AtomicReference<State> state = new AtomicReference<>(State.IN);
@@ -307,7 +307,7 @@ public final class NodeDoubleBarrier implements DDoubleBarrier {
         private final SessionListener sessionListener = this::onSession;
 
         /** Takes over a member that is known to be in. */
-        EnteredMember(NodeWatches watches, NamedNode at, String own, ServerSession home, long ready) {
+        EnteredMember(NodeWatches watches, RecipePath at, String own, ServerSession home, long ready) {
             this.core = watches.core();
             this.watches = watches;
             this.at = at;
@@ -384,12 +384,12 @@ public final class NodeDoubleBarrier implements DDoubleBarrier {
 
         @Override
         public CompletionStage<Boolean> leaveAsync(Duration wait) {
-            return leaving(Wait.millis(wait)).async();
+            return leaving(PendingOperation.millis(wait)).async();
         }
 
         @Override
         public boolean leave(Duration wait) throws InterruptedException {
-            long millis = Wait.millis(wait);
+            long millis = PendingOperation.millis(wait);
             core.checkMayWait();
             return leaving(millis).await();
         }

@@ -37,10 +37,10 @@ public final class RecordBinder {
      * Makes a value of that type: a record, or whatever a component of one may be.
      *
      * @param path what messages call the place
-     * @throws UnfitValueException      when the texts are no such value; the message says which, without the text
+     * @throws ValueConversionException      when the texts are no such value; the message says which, without the text
      * @throws IllegalArgumentException when such a type can't be made of texts, whatever they are
      */
-    public static Object bind(Type type, TextTree tree, String path) throws UnfitValueException {
+    public static Object bind(Type type, PropertyTree tree, String path) throws ValueConversionException {
         Object bound = value(type, tree.isMissing() && !isRecord(type) ? null : tree, path, null);
         if (bound == null) {
             throw missing(path);
@@ -58,8 +58,8 @@ public final class RecordBinder {
         return text.isBlank() ? List.of() : List.of(LIST_SEPARATOR.split(text.strip(), -1));
     }
 
-    private static UnfitValueException missing(String path) {
-        return new UnfitValueException(path, "is missing and has no default");
+    private static ValueConversionException missing(String path) {
+        return new ValueConversionException(path, "is missing and has no default");
     }
 
     private static boolean isRecord(Type type) {
@@ -67,33 +67,34 @@ public final class RecordBinder {
     }
 
     /** Null if there is nothing at that place, and no default. */
-    private static @Nullable Object value(Type type, @Nullable TextTree tree, String path, @Nullable Object fallback)
-            throws UnfitValueException {
+    private static @Nullable Object value(
+            Type type, @Nullable PropertyTree tree, String path, @Nullable Object fallback)
+            throws ValueConversionException {
         if (type instanceof ParameterizedType generic && generic.getRawType() instanceof Class<?> raw) {
             return generic(raw, generic.getActualTypeArguments(), tree, path, fallback);
         }
         if (!(type instanceof Class<?> known)) {
             throw new IllegalArgumentException(path + ": cannot convert to " + type.getTypeName());
         }
-        if (known.isRecord() && !(tree != null && tree.text() != null && Scalars.knows(known))) {
+        if (known.isRecord() && !(tree != null && tree.text() != null && ScalarConverter.knows(known))) {
             return tree == null && fallback != null ? fallback : record(known, tree, path, fallback);
         }
         String text = tree == null ? null : tree.text();
         return text == null || tree == null ? fallback : scalar(known, text, tree.place());
     }
 
-    private static Object scalar(Class<?> type, String text, String place) throws UnfitValueException {
-        Class<?> boxed = Scalars.boxed(type);
-        Object value = Scalars.parse(text, boxed);
+    private static Object scalar(Class<?> type, String text, String place) throws ValueConversionException {
+        Class<?> boxed = ScalarConverter.boxed(type);
+        Object value = ScalarConverter.parse(text, boxed);
         if (value == null) {
-            throw new UnfitValueException(place, "is not " + Scalars.wanted(boxed));
+            throw new ValueConversionException(place, "is not " + ScalarConverter.wanted(boxed));
         }
         return value;
     }
 
     private static @Nullable Object generic(
-            Class<?> raw, Type[] arguments, @Nullable TextTree tree, String path, @Nullable Object fallback)
-            throws UnfitValueException {
+            Class<?> raw, Type[] arguments, @Nullable PropertyTree tree, String path, @Nullable Object fallback)
+            throws ValueConversionException {
         if (raw == Optional.class) {
             Object there = tree == null ? null : value(arguments[0], tree, path, null);
             return there != null ? Optional.of(there) : fallback != null ? fallback : Optional.empty();
@@ -112,7 +113,8 @@ public final class RecordBinder {
         throw new IllegalArgumentException(path + ": cannot convert to " + raw.getName());
     }
 
-    private static List<Object> items(Type type, @Nullable TextTree tree, String path) throws UnfitValueException {
+    private static List<Object> items(Type type, @Nullable PropertyTree tree, String path)
+            throws ValueConversionException {
         List<Object> items = new ArrayList<>();
         if (tree == null) {
             return items;
@@ -120,7 +122,7 @@ public final class RecordBinder {
         String text = tree.hasBelow() ? null : tree.text();
         if (text != null) {
             for (String part : split(text)) {
-                TextTree item = new TextTree(tree.place());
+                PropertyTree item = new PropertyTree(tree.place());
                 item.set(part);
                 if (tree.isSecret()) {
                     item.hide();
@@ -128,14 +130,14 @@ public final class RecordBinder {
                 items.add(bind(type, item, path));
             }
         }
-        for (TextTree item : tree.items()) {
+        for (PropertyTree item : tree.items()) {
             items.add(bind(type, item, path + "[" + items.size() + "]"));
         }
         return items;
     }
 
-    private static Map<Object, Object> map(Type[] types, @Nullable TextTree tree, String path)
-            throws UnfitValueException {
+    private static Map<Object, Object> map(Type[] types, @Nullable PropertyTree tree, String path)
+            throws ValueConversionException {
         Map<Object, Object> map = new LinkedHashMap<>();
         if (tree == null) {
             return map;
@@ -143,29 +145,29 @@ public final class RecordBinder {
         if (!(types[0] instanceof Class<?> keyType)) {
             throw new IllegalArgumentException(path + ": cannot convert to " + types[0].getTypeName());
         }
-        Map<String, TextTree> values = new LinkedHashMap<>();
+        Map<String, PropertyTree> values = new LinkedHashMap<>();
         if (types[1] instanceof Class<?> valueType && !valueType.isRecord()) {
             tree.eachText(values::put); // names with dots are names here
         } else {
             values.putAll(tree.below);
         }
-        for (Map.Entry<String, TextTree> each : values.entrySet()) {
-            TextTree value = each.getValue();
+        for (Map.Entry<String, PropertyTree> each : values.entrySet()) {
+            PropertyTree value = each.getValue();
             map.put(scalar(keyType, each.getKey(), value.place()), bind(types[1], value, path + "." + each.getKey()));
         }
         return Collections.unmodifiableMap(map);
     }
 
     /** @param fallback a record of that type with the values of what is missing; null for none */
-    private static Object record(Class<?> type, @Nullable TextTree tree, String path, @Nullable Object fallback)
-            throws UnfitValueException {
+    private static Object record(Class<?> type, @Nullable PropertyTree tree, String path, @Nullable Object fallback)
+            throws ValueConversionException {
         Object defaults = fallback != null ? fallback : defaultsOf(type);
         RecordComponent[] components = type.getRecordComponents();
         @Nullable Object[] values = new @Nullable Object[components.length];
         for (int i = 0; i < components.length; i++) {
             RecordComponent component = components[i];
             String below = path.isEmpty() ? dashed(component.getName()) : path + "." + dashed(component.getName());
-            TextTree found = tree == null ? null : tree.find(component.getName());
+            PropertyTree found = tree == null ? null : tree.find(component.getName());
             Object other = defaultOf(component, defaults, below);
             boolean absent = found == null && other == null && isNullable(component);
             Object value = absent ? null : value(component.getGenericType(), found, below, other);
@@ -178,10 +180,10 @@ public final class RecordBinder {
     }
 
     private static @Nullable Object defaultOf(RecordComponent component, @Nullable Object defaults, String path)
-            throws UnfitValueException {
+            throws ValueConversionException {
         ConfigDefault written = component.getAnnotation(ConfigDefault.class);
         if (written != null) {
-            TextTree tree = new TextTree(path);
+            PropertyTree tree = new PropertyTree(path);
             tree.set(written.value());
             return value(component.getGenericType(), tree, path, null);
         }
@@ -228,23 +230,23 @@ public final class RecordBinder {
             Class<?> type,
             RecordComponent[] components,
             @Nullable Object[] values,
-            @Nullable TextTree tree,
+            @Nullable PropertyTree tree,
             String path)
-            throws UnfitValueException {
+            throws ValueConversionException {
         try {
             Constructor<?> constructor = type.getDeclaredConstructor(
                     Arrays.stream(components).map(RecordComponent::getType).toArray(Class<?>[]::new));
             constructor.setAccessible(true);
             return constructor.newInstance(values);
         } catch (InvocationTargetException e) {
-            throw new UnfitValueException("", (path.isEmpty() ? "" : path + ": ") + refusal(e.getCause(), tree));
+            throw new ValueConversionException("", (path.isEmpty() ? "" : path + ": ") + refusal(e.getCause(), tree));
         } catch (ReflectiveOperationException e) {
             throw new IllegalArgumentException("cannot instantiate " + type.getName(), e);
         }
     }
 
     /** What the record's constructor says of its values, without these. */
-    private static String refusal(@Nullable Throwable cause, @Nullable TextTree tree) {
+    private static String refusal(@Nullable Throwable cause, @Nullable PropertyTree tree) {
         String message = cause == null ? null : cause.getMessage();
         if (message == null || tree == null) {
             return "rejected by the record's constructor: "

@@ -1,10 +1,10 @@
 package io.latchkey.client.internal.config;
 
-import io.latchkey.client.internal.session.ClientCore;
-import io.latchkey.client.internal.session.Code;
 import io.latchkey.client.internal.session.NodeStat;
-import io.latchkey.client.internal.session.Outcome;
+import io.latchkey.client.internal.session.RequestResult;
+import io.latchkey.client.internal.session.ResultCode;
 import io.latchkey.client.internal.session.ServerSession;
+import io.latchkey.client.internal.session.SharedClientState;
 import io.latchkey.client.internal.session.Transaction;
 import io.latchkey.client.internal.session.ZkRequest;
 import java.util.function.Consumer;
@@ -15,29 +15,29 @@ import org.jspecify.annotations.Nullable;
  * there it is the version of the node. Loop only.
  */
 final class KeyReader {
-    private final ClientCore core;
+    private final SharedClientState core;
 
-    KeyReader(ClientCore core) {
+    KeyReader(SharedClientState core) {
         this.core = core;
     }
 
     /**
      * How a read ended.
      *
-     * @param node    null unless the code is {@link Code#OK}
+     * @param node    null unless the code is {@link ResultCode#OK}
      * @param version of the key
      * @param zxid    up to which the server had the tree
      */
-    record Read(Code code, ZkRequest.@Nullable NodeData node, int version, long zxid) {}
+    record Read(ResultCode code, ZkRequest.@Nullable NodeData node, int version, long zxid) {}
 
     void read(String path, @Nullable ServerSession scope, Consumer<Read> then) {
-        String history = KeyHistory.of(core, path);
+        String history = KeyHistoryNode.of(core, path);
         if (history == null) {
             readNode(path, scope, then);
             return;
         }
         core.session().submit(Transaction.readKey(path, history), scope, outcome -> {
-            if (outcome.code() == Code.UNIMPLEMENTED) {
+            if (outcome.code() == ResultCode.UNIMPLEMENTED) {
                 readNode(path, scope, then);
             } else if (outcome.ok()) {
                 Transaction.KeyReply reply = outcome.get();
@@ -52,7 +52,7 @@ final class KeyReader {
         core.session().submit(ZkRequest.readNode(path, null), scope, outcome -> then.accept(plain(outcome)));
     }
 
-    private static Read plain(Outcome<ZkRequest.NodeData> outcome) {
+    private static Read plain(RequestResult<ZkRequest.NodeData> outcome) {
         ZkRequest.NodeData node = outcome.ok() ? outcome.get() : null;
         return new Read(outcome.code(), node, version(node, null), outcome.zxid());
     }

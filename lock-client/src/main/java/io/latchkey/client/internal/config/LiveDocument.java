@@ -4,10 +4,10 @@ import io.latchkey.client.ConfigCipher;
 import io.latchkey.client.ConfigDocument;
 import io.latchkey.client.ConfigValue;
 import io.latchkey.client.Registration;
-import io.latchkey.client.internal.binding.DocumentText;
+import io.latchkey.client.internal.binding.DocumentParser;
+import io.latchkey.client.internal.binding.PropertyTree;
 import io.latchkey.client.internal.binding.RecordBinder;
-import io.latchkey.client.internal.binding.TextTree;
-import io.latchkey.client.internal.binding.UnfitValueException;
+import io.latchkey.client.internal.binding.ValueConversionException;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -21,29 +21,29 @@ import org.slf4j.LoggerFactory;
 final class LiveDocument implements ConfigDocument {
     private static final Logger LOG = LoggerFactory.getLogger(LiveDocument.class);
 
-    private final MirrorView view;
+    private final DefaultConfigView view;
     private final String key;
-    private final DocumentText form;
+    private final DocumentParser form;
     private final @Nullable ConfigCipher cipher;
     private final Map<Place, Part<?>> parts = new ConcurrentHashMap<>();
     /** Held by who reads the document or makes something of it, so that an error is told once. */
     private final ReentrantLock reading = new ReentrantLock();
 
-    private volatile Seen last = new Seen(null, new TextTree(""));
+    private volatile Seen last = new Seen(null, new PropertyTree(""));
 
     private record Place(
             String path, Class<?> type, @Nullable Object fallback) {}
 
     /** @param tree of the last value without errors */
-    private record Seen(@Nullable StoredValue stored, TextTree tree) {}
+    private record Seen(@Nullable StoredValue stored, PropertyTree tree) {}
 
     /** @throws IllegalArgumentException if the name does not tell what the document is */
-    LiveDocument(MirrorView view, String key, @Nullable ConfigCipher cipher) {
+    LiveDocument(DefaultConfigView view, String key, @Nullable ConfigCipher cipher) {
         this.cipher = cipher;
         this.view = view;
         this.key = key;
-        this.form = DocumentText.of(key);
-        view.onChange(new MirrorView.Following(() -> parts.values().forEach(Part::get)));
+        this.form = DocumentParser.of(key);
+        view.onChange(new DefaultConfigView.Following(() -> parts.values().forEach(Part::get)));
     }
 
     @Override
@@ -51,12 +51,12 @@ final class LiveDocument implements ConfigDocument {
         return key;
     }
 
-    private TextTree tree() {
+    private PropertyTree tree() {
         Seen seen = last;
         return seen.stored() == view.present(key) ? seen.tree() : readAgain();
     }
 
-    private TextTree readAgain() {
+    private PropertyTree readAgain() {
         reading.lock();
         try {
             Seen seen = last;
@@ -70,17 +70,17 @@ final class LiveDocument implements ConfigDocument {
         }
     }
 
-    private TextTree read(@Nullable StoredValue stored, TextTree lastGood) {
+    private PropertyTree read(@Nullable StoredValue stored, PropertyTree lastGood) {
         if (stored == null) {
             view.refusals.accept(this, key);
-            return new TextTree("");
+            return new PropertyTree("");
         }
         String text = stored.text;
         try {
             if (text == null) {
-                throw new UnfitValueException("", stored.fault == null ? "is not valid UTF-8" : stored.fault);
+                throw new ValueConversionException("", stored.fault == null ? "is not valid UTF-8" : stored.fault);
             }
-            TextTree tree = parse(text, stored.secret);
+            PropertyTree tree = parse(text, stored.secret);
             if (cipher != null) {
                 tree.decrypt(cipher);
             }
@@ -89,22 +89,22 @@ final class LiveDocument implements ConfigDocument {
             }
             view.refusals.accept(this, key);
             return tree;
-        } catch (UnfitValueException e) {
+        } catch (ValueConversionException e) {
             refuse(this, e);
             return lastGood;
         }
     }
 
     /** @param secret whether a part of the text is, as messages about errors repeat parts of it */
-    private TextTree parse(String text, boolean secret) throws UnfitValueException {
+    private PropertyTree parse(String text, boolean secret) throws ValueConversionException {
         try {
             return form.read(text);
-        } catch (UnfitValueException e) {
-            throw secret ? new UnfitValueException("", "cannot be parsed after substituting encrypted values") : e;
+        } catch (ValueConversionException e) {
+            throw secret ? new ValueConversionException("", "cannot be parsed after substituting encrypted values") : e;
         }
     }
 
-    private void refuse(Object who, UnfitValueException why) {
+    private void refuse(Object who, ValueConversionException why) {
         LOG.warn("{} of {}: {}; keeping the last valid value", key, view, why.getMessage());
         view.refuse(who, key, why.getMessage());
     }
@@ -128,7 +128,7 @@ final class LiveDocument implements ConfigDocument {
 
         Part(String path, Class<T> type, T fallback) {
             this.path = path;
-            this.levels = TextTree.levels(path);
+            this.levels = PropertyTree.levels(path);
             this.type = type;
             this.fallback = fallback;
             this.bound = new Bound<>(null, fallback);
@@ -148,7 +148,7 @@ final class LiveDocument implements ConfigDocument {
         private T bindAgain() {
             reading.lock();
             try {
-                TextTree tree = tree();
+                PropertyTree tree = tree();
                 if (bound.tree() != tree) {
                     bound = new Bound<>(tree, bind(tree, bound.value()));
                 }
@@ -159,16 +159,16 @@ final class LiveDocument implements ConfigDocument {
         }
 
         @SuppressWarnings("unchecked") // int.class gives an Integer
-        private T bind(TextTree tree, T lastGood) {
+        private T bind(PropertyTree tree, T lastGood) {
             try {
-                TextTree found = tree;
+                PropertyTree found = tree;
                 for (String level : levels) {
                     found = found == null ? null : found.find(level);
                 }
                 T value = found == null ? fallback : (T) RecordBinder.bind(type, found, path);
                 view.refusals.accept(this, key);
                 return value;
-            } catch (UnfitValueException e) {
+            } catch (ValueConversionException e) {
                 refuse(this, e);
                 return lastGood;
             }
@@ -182,5 +182,5 @@ final class LiveDocument implements ConfigDocument {
 
     /** @param tree of which the value was made, or would have been if it could */
     private record Bound<T extends @Nullable Object>(
-            @Nullable TextTree tree, T value) {}
+            @Nullable PropertyTree tree, T value) {}
 }

@@ -4,9 +4,9 @@ import io.latchkey.client.ConfigFormatException;
 import io.latchkey.client.ConfigValue;
 import io.latchkey.client.ConfigView;
 import io.latchkey.client.Registration;
+import io.latchkey.client.internal.binding.PropertyTree;
 import io.latchkey.client.internal.binding.RecordBinder;
-import io.latchkey.client.internal.binding.TextTree;
-import io.latchkey.client.internal.binding.UnfitValueException;
+import io.latchkey.client.internal.binding.ValueConversionException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -24,8 +24,8 @@ import org.slf4j.LoggerFactory;
 final class LiveRecord<T> implements ConfigValue<T> {
     private static final Logger LOG = LoggerFactory.getLogger(LiveRecord.class);
 
-    private final MirrorView view;
-    private final KeyStore store;
+    private final DefaultConfigView view;
+    private final LocalKeyTable store;
     private final String prefix;
     private final List<String> levels;
     private final Class<T> type;
@@ -46,18 +46,18 @@ final class LiveRecord<T> implements ConfigValue<T> {
     private record Seen<T>(long stamp, Map<String, StoredValue> keys, Map<String, StoredValue> bound, T value) {}
 
     /** @throws ConfigFormatException if no record can be made of what the keys hold now */
-    LiveRecord(MirrorView view, KeyStore store, String prefix, Class<T> type) {
+    LiveRecord(DefaultConfigView view, LocalKeyTable store, String prefix, Class<T> type) {
         this.view = view;
         this.store = store;
         this.prefix = prefix;
-        this.levels = TextTree.levels(prefix);
+        this.levels = PropertyTree.levels(prefix);
         this.type = type;
         this.who = List.of(prefix, type);
         Seen<T> first = keysNow();
         try {
             this.last = new Seen<>(first.stamp(), first.keys(), first.keys(), make(first.keys()));
             view.refusals.acceptAll(who);
-        } catch (UnfitValueException e) {
+        } catch (ValueConversionException e) {
             refuse(e, Map.of(), first.keys());
             throw new ConfigFormatException("cannot bind " + view.prefix() + "/" + prefix + " to "
                     + type.getSimpleName() + ": " + e.getMessage()
@@ -97,7 +97,7 @@ final class LiveRecord<T> implements ConfigValue<T> {
             T value = make(now.keys());
             view.refusals.acceptAll(who);
             return new Seen<>(now.stamp(), now.keys(), now.keys(), value);
-        } catch (UnfitValueException e) {
+        } catch (ValueConversionException e) {
             LOG.warn("{} of {} keeps its last valid values: {}", prefix, view, e.getMessage());
             refuse(e, before.bound(), now.keys());
             return new Seen<>(now.stamp(), now.keys(), before.bound(), before.value());
@@ -108,12 +108,13 @@ final class LiveRecord<T> implements ConfigValue<T> {
      * The record keeps all of its values, so it does not use any that has changed, or gone, since it could be made. The
      * key that is to blame may be an old one, or be missing.
      */
-    private void refuse(UnfitValueException why, Map<String, StoredValue> bound, Map<String, StoredValue> now) {
+    private void refuse(ValueConversionException why, Map<String, StoredValue> bound, Map<String, StoredValue> now) {
         Set<String> keys = new HashSet<>(bound.keySet());
         keys.removeAll(now.keySet());
         // what is missing has the name of the record's component, which may not be how the key was written
-        List<String> place = TextTree.levels(why.place());
-        if (!place.isEmpty() && keys.stream().noneMatch(gone -> TextTree.isBelow(TextTree.levels(gone), place))) {
+        List<String> place = PropertyTree.levels(why.place());
+        if (!place.isEmpty()
+                && keys.stream().noneMatch(gone -> PropertyTree.isBelow(PropertyTree.levels(gone), place))) {
             keys.add(why.place());
         }
         now.forEach((key, value) -> {
@@ -142,14 +143,14 @@ final class LiveRecord<T> implements ConfigValue<T> {
     private boolean isMine(String key) {
         boolean may = prefix.isEmpty() // most keys differ in the first character
                 || (!key.isEmpty() && Character.toLowerCase(key.charAt(0)) == Character.toLowerCase(prefix.charAt(0)));
-        return may && TextTree.isBelow(TextTree.levels(key), levels);
+        return may && PropertyTree.isBelow(PropertyTree.levels(key), levels);
     }
 
-    private T make(Map<String, StoredValue> keys) throws UnfitValueException {
-        TextTree tree = new TextTree(prefix);
+    private T make(Map<String, StoredValue> keys) throws ValueConversionException {
+        PropertyTree tree = new PropertyTree(prefix);
         keys.forEach((key, value) -> {
-            List<String> all = TextTree.levels(key);
-            TextTree place = tree.at(all.subList(levels.size(), all.size()), key);
+            List<String> all = PropertyTree.levels(key);
+            PropertyTree place = tree.at(all.subList(levels.size(), all.size()), key);
             if (value.secret) {
                 place.hide();
             }

@@ -11,14 +11,14 @@ final class LiveValue<T extends @Nullable Object> implements ConfigValue<T> {
     private record Seen<T extends @Nullable Object>(
             @Nullable StoredValue stored, T value) {}
 
-    private final MirrorView view;
+    private final DefaultConfigView view;
     private final String key;
     private final Class<T> type;
     private final T fallback;
     /** The last conversion. Threads may overwrite each other's; the next {@link #get} converts again then. */
     private volatile Seen<T> last;
 
-    LiveValue(MirrorView view, String key, Class<T> type, T fallback) {
+    LiveValue(DefaultConfigView view, String key, Class<T> type, T fallback) {
         this.view = view;
         this.key = key;
         this.type = type;

@@ -3,9 +3,9 @@ package io.latchkey.client.internal.config;
 import io.latchkey.client.ConfigConflictException;
 import io.latchkey.client.LatchkeyException;
 import io.latchkey.client.PublishOptions;
-import io.latchkey.client.internal.session.ClientCore;
-import io.latchkey.client.internal.session.Code;
-import io.latchkey.client.internal.session.Outcome;
+import io.latchkey.client.internal.session.RequestResult;
+import io.latchkey.client.internal.session.ResultCode;
+import io.latchkey.client.internal.session.SharedClientState;
 import io.latchkey.client.internal.session.Transaction;
 import io.latchkey.client.internal.session.ZkRequest;
 import java.util.ArrayList;
@@ -36,7 +36,7 @@ public final class ReleaseAttempt {
      */
     public record Change(KeyPath key, byte @Nullable [] data, int expectedVersion) {}
 
-    private final ClientCore core;
+    private final SharedClientState core;
     private final List<Change> changes;
     private final PublishOptions options;
     private final CompletableFuture<Long> result = new CompletableFuture<>();
@@ -46,7 +46,7 @@ public final class ReleaseAttempt {
     private boolean noted;
     private int rounds;
 
-    private ReleaseAttempt(ClientCore core, Collection<Change> changes, PublishOptions options) {
+    private ReleaseAttempt(SharedClientState core, Collection<Change> changes, PublishOptions options) {
         this.core = core;
         this.changes = List.copyOf(changes);
         this.options = options;
@@ -54,7 +54,8 @@ public final class ReleaseAttempt {
     }
 
     /** Completes on the loop with the zxid of the transaction, 0 if there was nothing to do. */
-    public static CompletableFuture<Long> start(ClientCore core, Collection<Change> changes, PublishOptions options) {
+    public static CompletableFuture<Long> start(
+            SharedClientState core, Collection<Change> changes, PublishOptions options) {
         ReleaseAttempt attempt = new ReleaseAttempt(core, changes, options);
         core.onLoop(attempt::look);
         return attempt.result;
@@ -74,7 +75,7 @@ public final class ReleaseAttempt {
             paths.add(change.key().path());
             String history = change.expectedVersion() < 0
                     ? null
-                    : KeyHistory.of(core, change.key().path());
+                    : KeyHistoryNode.of(core, change.key().path());
             if (history != null) {
                 paths.add(history);
             }
@@ -90,8 +91,8 @@ public final class ReleaseAttempt {
                     if (outcome.get().stat().children() > 0) {
                         folders.add(path);
                     }
-                } else if (outcome.code() != Code.NO_NODE && !result.isDone()) {
-                    fail(outcome.code() == Code.CONNECTION_LOST ? Code.UNAVAILABLE : outcome.code());
+                } else if (outcome.code() != ResultCode.NO_NODE && !result.isDone()) {
+                    fail(outcome.code() == ResultCode.CONNECTION_LOST ? ResultCode.UNAVAILABLE : outcome.code());
                 }
                 if (--left[0] == 0 && !result.isDone()) {
                     submit(new Plan(found));
@@ -129,7 +130,7 @@ public final class ReleaseAttempt {
                 if ((expected == ABSENT && exists) || (expected >= 0 && !exists)) {
                     return i;
                 }
-                String history = KeyHistory.of(core, changes.get(i).key().path());
+                String history = KeyHistoryNode.of(core, changes.get(i).key().path());
                 if (expected >= 0) {
                     conditions.put(parts.size(), i);
                     parts.add(
@@ -188,7 +189,7 @@ public final class ReleaseAttempt {
         }
         String author = options.author() == null ? core.owner() : options.author();
         core.session().submit(ZkRequest.noted(author, options.comment(), multi), null, outcome -> {
-            if (outcome.code() == Code.UNIMPLEMENTED) {
+            if (outcome.code() == ResultCode.UNIMPLEMENTED) {
                 noted = false;
                 send(plan, multi);
             } else {
@@ -197,18 +198,19 @@ public final class ReleaseAttempt {
         });
     }
 
-    private void onAnswer(Plan plan, Outcome<Transaction.MultiReply> outcome) {
+    private void onAnswer(Plan plan, RequestResult<Transaction.MultiReply> outcome) {
         if (!outcome.ok()) {
             fail(outcome.code());
             return;
         }
         Transaction.MultiReply reply = outcome.get();
         Integer condition = plan.conditions.get(reply.faulty());
-        if (reply.code() == Code.OK) {
+        if (reply.code() == ResultCode.OK) {
             result.complete(outcome.zxid());
         } else if (options.guard() != null && reply.faulty() == 0) {
-            fail(reply.code() == Code.NO_NODE ? Code.UNGUARDED : reply.code());
-        } else if (condition != null && (reply.code() == Code.BAD_VERSION || reply.code() == Code.NO_NODE)) {
+            fail(reply.code() == ResultCode.NO_NODE ? ResultCode.UNGUARDED : reply.code());
+        } else if (condition != null
+                && (reply.code() == ResultCode.BAD_VERSION || reply.code() == ResultCode.NO_NODE)) {
             conflict(condition);
         } else {
             switch (reply.code()) {
@@ -232,7 +234,8 @@ public final class ReleaseAttempt {
     }
 
     /** Names the first key, for all. */
-    private void fail(Code code) {
-        result.completeExceptionally(Publication.failure(core, changes.get(0).key(), code));
+    private void fail(ResultCode code) {
+        result.completeExceptionally(
+                PublishOperation.failure(core, changes.get(0).key(), code));
     }
 }

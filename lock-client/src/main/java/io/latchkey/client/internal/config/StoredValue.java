@@ -2,7 +2,7 @@ package io.latchkey.client.internal.config;
 
 import io.latchkey.client.ConfigEntry;
 import io.latchkey.client.ConfigFormatException;
-import io.latchkey.client.internal.binding.Scalars;
+import io.latchkey.client.internal.binding.ScalarConverter;
 import java.lang.reflect.Type;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -90,7 +90,7 @@ final class StoredValue {
         }
         Converted known = last;
         if (known == null || !known.type().equals(type)) {
-            known = new Converted(type, text == null ? null : Scalars.parse(text, type));
+            known = new Converted(type, text == null ? null : ScalarConverter.parse(text, type));
             last = known;
         }
         return known.value();

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Tells of another value when a change of a key has led to one. One thread at a time. */
 final class ValueListener<T extends @Nullable Object> implements ConfigListener {
-    private final Refusals refusals;
+    private final RejectedValues refusals;
     private final ConfigValue<T> value;
     private final Predicate<String> concerns;
     private final BiConsumer<T, T> listener;
@@ -20,7 +20,8 @@ final class ValueListener<T extends @Nullable Object> implements ConfigListener 
     private @Nullable RuntimeException failure;
 
     /** @param concerns whether the value may depend on that key */
-    ValueListener(Refusals refusals, ConfigValue<T> value, Predicate<String> concerns, BiConsumer<T, T> listener) {
+    ValueListener(
+            RejectedValues refusals, ConfigValue<T> value, Predicate<String> concerns, BiConsumer<T, T> listener) {
         this.refusals = refusals;
         this.value = value;
         this.concerns = concerns;

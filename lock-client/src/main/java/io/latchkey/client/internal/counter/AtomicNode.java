@@ -2,12 +2,12 @@ package io.latchkey.client.internal.counter;
 
 import io.latchkey.client.ConnectionState;
 import io.latchkey.client.LatchkeyException;
-import io.latchkey.client.internal.recipe.Failures;
-import io.latchkey.client.internal.recipe.NamedNode;
-import io.latchkey.client.internal.session.ClientCore;
-import io.latchkey.client.internal.session.Code;
+import io.latchkey.client.internal.recipe.ClientExceptions;
+import io.latchkey.client.internal.recipe.RecipePath;
 import io.latchkey.client.internal.session.NodeStat;
-import io.latchkey.client.internal.session.Outcome;
+import io.latchkey.client.internal.session.RequestResult;
+import io.latchkey.client.internal.session.ResultCode;
+import io.latchkey.client.internal.session.SharedClientState;
 import io.latchkey.client.internal.session.Transaction;
 import io.latchkey.client.internal.session.ZkRequest;
 import java.nio.charset.StandardCharsets;
@@ -33,10 +33,10 @@ final class AtomicNode {
     private static final int SENDS_MAX = 1_000;
     private static final long AGAIN_MILLIS = 50;
 
-    private final ClientCore core;
+    private final SharedClientState core;
     private final String what;
-    private final NamedNode at;
-    private final WriteReceipts receipts;
+    private final RecipePath at;
+    private final WriteMarkers receipts;
     private final Deque<Ticket<?>> waiting = new ArrayDeque<>();
     private boolean busy;
 
@@ -75,7 +75,7 @@ final class AtomicNode {
     }
 
     /** @param what what it is, for errors */
-    AtomicNode(ClientCore core, String what, NamedNode at, WriteReceipts receipts) {
+    AtomicNode(SharedClientState core, String what, RecipePath at, WriteMarkers receipts) {
         this.core = core;
         this.what = what;
         this.at = at;
@@ -138,14 +138,14 @@ final class AtomicNode {
             core.session().submit(ZkRequest.readNode(at.path(), null), null, this::onSeen);
         }
 
-        private void onSeen(Outcome<ZkRequest.NodeData> outcome) {
+        private void onSeen(RequestResult<ZkRequest.NodeData> outcome) {
             switch (outcome.code()) {
                 case OK ->
                     decide(new Seen(outcome.get().data(), outcome.get().stat().version()));
                 case NO_NODE -> decide(Seen.NOTHING);
                 case CONNECTION_LOST -> look();
                 case THROTTLED -> again();
-                default -> fail(Failures.of(core, what, outcome.code()));
+                default -> fail(ClientExceptions.of(core, what, outcome.code()));
             }
         }
 
@@ -195,7 +195,7 @@ final class AtomicNode {
             private final Seen base;
             private final byte[] data;
             private final byte[] mark = core.newId().toString().getBytes(StandardCharsets.US_ASCII);
-            private WriteReceipts.@Nullable Slot slot;
+            private WriteMarkers.@Nullable Slot slot;
             private int sends;
             private boolean mayHaveHappened;
             private boolean madeParents;
@@ -210,17 +210,17 @@ final class AtomicNode {
                     slot = taken;
                     if (taken != null) {
                         send(taken);
-                    } else if (code == Code.CONNECTION_LOST || code == Code.SESSION_EXPIRED) {
+                    } else if (code == ResultCode.CONNECTION_LOST || code == ResultCode.SESSION_EXPIRED) {
                         again(); // nothing was written
                     } else {
-                        fail(Failures.of(core, what, code));
+                        fail(ClientExceptions.of(core, what, code));
                     }
                 });
             }
 
-            private void send(WriteReceipts.Slot into) {
+            private void send(WriteMarkers.Slot into) {
                 if (++sends > SENDS_MAX) {
-                    end(() -> fail(Failures.unknown(what, "the connection was lost before each response")));
+                    end(() -> fail(ClientExceptions.unknown(what, "the connection was lost before each response")));
                     return;
                 }
                 ZkRequest<?> write = base.version() < 0
@@ -231,7 +231,7 @@ final class AtomicNode {
                 core.session().submit(both, into.home(), outcome -> onAnswer(into, outcome));
             }
 
-            private void onAnswer(WriteReceipts.Slot into, Outcome<Transaction.MultiReply> outcome) {
+            private void onAnswer(WriteMarkers.Slot into, RequestResult<Transaction.MultiReply> outcome) {
                 switch (outcome.code()) {
                     case OK -> onDecided(into, outcome.get());
                     case CONNECTION_LOST -> {
@@ -241,45 +241,49 @@ final class AtomicNode {
                     case THROTTLED, UNAVAILABLE -> core.loop().after(AGAIN_MILLIS, () -> send(into));
                     case SESSION_EXPIRED -> lookWithoutReceipt(into); // an earlier sending may have succeeded
                     case CLOSED ->
-                        end(() -> fail(Failures.unknown(what, "the client was closed before the response arrived")));
-                    default -> end(() -> fail(Failures.of(core, what, outcome.code())));
+                        end(() -> fail(
+                                ClientExceptions.unknown(what, "the client was closed before the response arrived")));
+                    default -> end(() -> fail(ClientExceptions.of(core, what, outcome.code())));
                 }
             }
 
-            private void onDecided(WriteReceipts.Slot into, Transaction.MultiReply reply) {
-                if (reply.code() == Code.OK) {
+            private void onDecided(WriteMarkers.Slot into, Transaction.MultiReply reply) {
+                if (reply.code() == ResultCode.OK) {
                     int version = reply.replies().get(0) instanceof NodeStat stat ? stat.version() : 0;
                     end(() -> succeed(new Seen(data, version)));
                 } else if (mayHaveHappened) {
                     readReceipt(into);
-                } else if (reply.faulty() == 0 && reply.code() == Code.NO_NODE && base.version() < 0 && !madeParents) {
+                } else if (reply.faulty() == 0
+                        && reply.code() == ResultCode.NO_NODE
+                        && base.version() < 0
+                        && !madeParents) {
                     madeParents = true;
                     at.makeParents(core.session(), code -> {
-                        if (code == Code.OK || code == Code.CONNECTION_LOST) {
+                        if (code == ResultCode.OK || code == ResultCode.CONNECTION_LOST) {
                             send(into);
                         } else {
-                            end(() -> fail(Failures.of(core, what, code)));
+                            end(() -> fail(ClientExceptions.of(core, what, code)));
                         }
                     });
                 } else if (reply.faulty() == 0 && isConflict(reply.code())) {
                     end(Round.this::again);
-                } else if (reply.code() == Code.NO_NODE) {
+                } else if (reply.code() == ResultCode.NO_NODE) {
                     slot = null; // somebody has removed the receipt
                     end(Round.this::again);
                 } else {
-                    end(() -> fail(Failures.of(core, what, reply.code())));
+                    end(() -> fail(ClientExceptions.of(core, what, reply.code())));
                 }
             }
 
-            private static boolean isConflict(Code code) {
-                return code == Code.BAD_VERSION || code == Code.NODE_EXISTS || code == Code.NO_NODE;
+            private static boolean isConflict(ResultCode code) {
+                return code == ResultCode.BAD_VERSION || code == ResultCode.NODE_EXISTS || code == ResultCode.NO_NODE;
             }
 
             /**
              * The write was refused, perhaps because an earlier sending had succeeded. This read comes behind the
              * refusal, so it sees the receipt of that sending.
              */
-            private void readReceipt(WriteReceipts.Slot into) {
+            private void readReceipt(WriteMarkers.Slot into) {
                 core.session().submit(ZkRequest.readNode(into.path(), null), into.home(), outcome -> {
                     switch (outcome.code()) {
                         case OK -> {
@@ -300,25 +304,26 @@ final class AtomicNode {
              * The session is over. First makes sure that the receipt is gone: from then on the write can't happen any
              * more. After that the node itself may tell whether it has happened.
              */
-            private void lookWithoutReceipt(WriteReceipts.Slot into) {
+            private void lookWithoutReceipt(WriteMarkers.Slot into) {
                 slot = null;
                 core.session().submit(ZkRequest.deleteNode(into.path(), -1), null, gone -> {
-                    if (gone.ok() || gone.code() == Code.NO_NODE) {
+                    if (gone.ok() || gone.code() == ResultCode.NO_NODE) {
                         core.session().submit(ZkRequest.readNode(at.path(), null), null, seen -> judge(into, seen));
-                    } else if (gone.code() == Code.CONNECTION_LOST && ++sends <= SENDS_MAX) {
+                    } else if (gone.code() == ResultCode.CONNECTION_LOST && ++sends <= SENDS_MAX) {
                         lookWithoutReceipt(into);
                     } else {
-                        end(() -> fail(Failures.unknown(what, "the session expired before the response arrived")));
+                        end(() -> fail(
+                                ClientExceptions.unknown(what, "the session expired before the response arrived")));
                     }
                 });
             }
 
-            private void judge(WriteReceipts.Slot into, Outcome<ZkRequest.NodeData> outcome) {
-                if (outcome.code() == Code.CONNECTION_LOST && ++sends <= SENDS_MAX) {
+            private void judge(WriteMarkers.Slot into, RequestResult<ZkRequest.NodeData> outcome) {
+                if (outcome.code() == ResultCode.CONNECTION_LOST && ++sends <= SENDS_MAX) {
                     lookWithoutReceipt(into);
                     return;
                 }
-                boolean absent = outcome.code() == Code.NO_NODE;
+                boolean absent = outcome.code() == ResultCode.NO_NODE;
                 boolean never = absent && base.version() < 0;
                 if (outcome.ok()) {
                     int version = outcome.get().stat().version();
@@ -329,7 +334,7 @@ final class AtomicNode {
                 if (never) {
                     end(Round.this::again);
                 } else {
-                    end(() -> fail(Failures.unknown(what, "the session expired before the response arrived")));
+                    end(() -> fail(ClientExceptions.unknown(what, "the session expired before the response arrived")));
                 }
             }
 

@@ -9,7 +9,7 @@ import java.util.concurrent.locks.ReentrantLock;
 /** The terms that one client leads. Closing the session ends them all, so their work must stop first. Thread-safe. */
 public final class ActiveTerms {
     private final ReentrantLock guard = new ReentrantLock();
-    private final Set<Term> terms = ConcurrentHashMap.newKeySet();
+    private final Set<LeadershipTerm> terms = ConcurrentHashMap.newKeySet();
     private boolean closing;
 
     /**
@@ -17,7 +17,7 @@ public final class ActiveTerms {
      *
      * @param start runs before {@link #stopAll} can see the term; must not block
      */
-    boolean add(Term term, Runnable start) {
+    boolean add(LeadershipTerm term, Runnable start) {
         guard.lock();
         try {
             if (closing) {
@@ -38,7 +38,7 @@ public final class ActiveTerms {
      * @param wait whether to block until each term's work has stopped or its stop timeout has elapsed
      */
     public void stopAll(boolean wait) {
-        List<Term> active;
+        List<LeadershipTerm> active;
         guard.lock();
         try {
             closing = true;
@@ -47,7 +47,7 @@ public final class ActiveTerms {
             guard.unlock();
         }
         List<CompletableFuture<Void>> stops =
-                active.stream().map(Term::stopForClientClose).toList();
+                active.stream().map(LeadershipTerm::stopForClientClose).toList();
         if (wait) {
             stops.forEach(CompletableFuture::join);
         }

@@ -3,11 +3,11 @@ package io.latchkey.client.internal.election;
 import io.latchkey.client.FencingToken;
 import io.latchkey.client.LeaseLostException;
 import io.latchkey.client.LockGuard;
-import io.latchkey.client.internal.recipe.Failures;
-import io.latchkey.client.internal.session.ClientCore;
-import io.latchkey.client.internal.session.Code;
+import io.latchkey.client.internal.recipe.ClientExceptions;
 import io.latchkey.client.internal.session.NodeStat;
-import io.latchkey.client.internal.session.Outcome;
+import io.latchkey.client.internal.session.RequestResult;
+import io.latchkey.client.internal.session.ResultCode;
+import io.latchkey.client.internal.session.SharedClientState;
 import io.latchkey.client.internal.session.Transaction;
 import io.latchkey.client.internal.session.ZkRequest;
 import java.nio.ByteBuffer;
@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 final class LeaderAnnouncement {
     private static final int VALUE_BYTES_MAX = 1_000_000;
 
-    private final ClientCore core;
+    private final SharedClientState core;
     private final String path;
     private final FencingToken epoch;
     private final LockGuard guard;
@@ -33,7 +33,7 @@ final class LeaderAnnouncement {
 
     private record Proclamation(byte[] data, CompletableFuture<Void> done) {}
 
-    LeaderAnnouncement(ClientCore core, String path, FencingToken epoch, LockGuard guard) {
+    LeaderAnnouncement(SharedClientState core, String path, FencingToken epoch, LockGuard guard) {
         this.core = core;
         this.path = path;
         this.epoch = epoch;
@@ -87,21 +87,21 @@ final class LeaderAnnouncement {
         }
     }
 
-    private void end(Proclamation sent, Outcome<? extends Transaction.GuardedReply<?>> outcome) {
-        Code code = outcome.ok() ? outcome.get().code() : outcome.code();
-        if (code == Code.CONNECTION_LOST) {
+    private void end(Proclamation sent, RequestResult<? extends Transaction.GuardedReply<?>> outcome) {
+        ResultCode code = outcome.ok() ? outcome.get().code() : outcome.code();
+        if (code == ResultCode.CONNECTION_LOST) {
             send(); // sent again: a repetition changes nothing, and the guard still stops it when the term is over
             return;
         }
         waiting.remove();
-        if (code == Code.OK) {
+        if (code == ResultCode.OK) {
             sent.done().complete(null);
-        } else if (code == Code.UNGUARDED) {
+        } else if (code == ResultCode.UNGUARDED) {
             sent.done()
                     .completeExceptionally(
                             new LeaseLostException("election " + epoch.lock() + ": the leadership term has ended"));
         } else {
-            sent.done().completeExceptionally(Failures.of(core, "election " + epoch.lock(), code));
+            sent.done().completeExceptionally(ClientExceptions.of(core, "election " + epoch.lock(), code));
         }
         send();
     }

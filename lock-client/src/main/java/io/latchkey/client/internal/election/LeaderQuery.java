@@ -5,9 +5,9 @@ import io.latchkey.client.LatchkeyException;
 import io.latchkey.client.LeaderInfo;
 import io.latchkey.client.LockInfo;
 import io.latchkey.client.internal.lock.DistributedLock;
-import io.latchkey.client.internal.recipe.Failures;
-import io.latchkey.client.internal.session.ClientCore;
-import io.latchkey.client.internal.session.Code;
+import io.latchkey.client.internal.recipe.ClientExceptions;
+import io.latchkey.client.internal.session.ResultCode;
+import io.latchkey.client.internal.session.SharedClientState;
 import io.latchkey.client.internal.session.ZkRequest;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -16,18 +16,18 @@ import java.util.concurrent.CompletableFuture;
 final class LeaderQuery {
     private static final int ROUNDS_MAX = 16;
 
-    private final ClientCore core;
+    private final SharedClientState core;
     private final DistributedLock lock;
     private final CompletableFuture<Optional<LeaderInfo>> result = new CompletableFuture<>();
     private int rounds;
 
-    private LeaderQuery(ClientCore core, DistributedLock lock) {
+    private LeaderQuery(SharedClientState core, DistributedLock lock) {
         this.core = core;
         this.lock = lock;
     }
 
     /** Completes on the loop. */
-    static CompletableFuture<Optional<LeaderInfo>> start(ClientCore core, DistributedLock lock) {
+    static CompletableFuture<Optional<LeaderInfo>> start(SharedClientState core, DistributedLock lock) {
         LeaderQuery look = new LeaderQuery(core, lock);
         look.sync();
         return look.result;
@@ -59,10 +59,10 @@ final class LeaderQuery {
                 FencingToken epoch = head.token();
                 byte[] value = LeaderAnnouncement.read(outcome.get().data(), epoch);
                 result.complete(Optional.of(new LeaderInfo(head.owner(), epoch, head.since(), value)));
-            } else if (outcome.code() == Code.NO_NODE || outcome.code() == Code.CONNECTION_LOST) {
+            } else if (outcome.code() == ResultCode.NO_NODE || outcome.code() == ResultCode.CONNECTION_LOST) {
                 sync();
             } else {
-                fail(Failures.of(core, "election " + lock.name(), outcome.code()));
+                fail(ClientExceptions.of(core, "election " + lock.name(), outcome.code()));
             }
         });
     }

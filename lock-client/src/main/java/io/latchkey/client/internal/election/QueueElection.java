@@ -12,10 +12,10 @@ import io.latchkey.client.LockLease;
 import io.latchkey.client.LockUnavailableException;
 import io.latchkey.client.Registration;
 import io.latchkey.client.internal.lock.DistributedLock;
-import io.latchkey.client.internal.recipe.Failures;
-import io.latchkey.client.internal.session.ClientCore;
-import io.latchkey.client.internal.session.Code;
-import io.latchkey.client.internal.session.SerialWorker.SerialExecutor;
+import io.latchkey.client.internal.recipe.ClientExceptions;
+import io.latchkey.client.internal.session.ResultCode;
+import io.latchkey.client.internal.session.SerialTaskRunner.SerialExecutor;
+import io.latchkey.client.internal.session.SharedClientState;
 import io.latchkey.client.internal.session.WatchEvent;
 import io.latchkey.client.internal.watch.TreeWatches;
 import java.time.Duration;
@@ -42,7 +42,7 @@ public final class QueueElection implements LeaderElection {
     private static final long REJOIN_MILLIS_MIN = 100;
     private static final long REJOIN_MILLIS_MAX = 1_000;
 
-    private final ClientCore core;
+    private final SharedClientState core;
     private final TreeWatches trees;
     private final ActiveTerms terms;
     private final DistributedLock lock;
@@ -55,13 +55,13 @@ public final class QueueElection implements LeaderElection {
     /** Orders the start of a term with {@link #close}, so that no term starts after it. */
     private final ReentrantLock guard = new ReentrantLock();
     /** The latest term. Guarded by {@link #guard}. */
-    private @Nullable Term term;
+    private @Nullable LeadershipTerm term;
     /** Loop only. */
     private @Nullable CompletableFuture<LockLease> waiting;
 
     /** Creates a candidate in the election that the given lock decides. */
     public QueueElection(
-            ClientCore core, TreeWatches trees, ActiveTerms terms, DistributedLock lock, Duration stopTimeout) {
+            SharedClientState core, TreeWatches trees, ActiveTerms terms, DistributedLock lock, Duration stopTimeout) {
         if (stopTimeout.isNegative()) {
             throw new IllegalArgumentException("stop timeout must not be negative, but is " + stopTimeout);
         }
@@ -106,7 +106,7 @@ public final class QueueElection implements LeaderElection {
                 failed(failure);
                 elected.completeExceptionally(failure);
             } else {
-                Term mine = startTerm(granted, null);
+                LeadershipTerm mine = startTerm(granted, null);
                 if (mine == null) {
                     elected.completeExceptionally(
                             new LockUnavailableException("election " + name() + ": the candidate has been closed"));
@@ -156,16 +156,18 @@ public final class QueueElection implements LeaderElection {
      * @param membership null for a single {@link #campaign}
      * @return null if the candidate or the client is closing, in which case the lease is released
      */
-    private @Nullable Term startTerm(LockLease lease, @Nullable Membership membership) {
-        LeaderWork work = new LeaderWork();
-        Term elected = new Term(core, lock.path(), lease, stopTimeout, work, callbacks, (ended, reason) -> {
-            if (membership == null) {
-                state.compareAndSet(State.LEADER, State.IDLE);
-                return CompletableFuture.completedFuture(null);
-            }
-            state.compareAndSet(State.LEADER, State.CANDIDATE);
-            return invoke(membership, "onLost", () -> membership.listener().onLost(ended, reason));
-        });
+    private @Nullable LeadershipTerm startTerm(LockLease lease, @Nullable Membership membership) {
+        LeaderTaskRunner work = new LeaderTaskRunner();
+        LeadershipTerm elected =
+                new LeadershipTerm(core, lock.path(), lease, stopTimeout, work, callbacks, (ended, reason) -> {
+                    if (membership == null) {
+                        state.compareAndSet(State.LEADER, State.IDLE);
+                        return CompletableFuture.completedFuture(null);
+                    }
+                    state.compareAndSet(State.LEADER, State.CANDIDATE);
+                    return invoke(
+                            membership, "onLost", () -> membership.listener().onLost(ended, reason));
+                });
         guard.lock();
         try {
             boolean started = state.compareAndSet(State.CANDIDATE, State.LEADER)
@@ -265,7 +267,7 @@ public final class QueueElection implements LeaderElection {
         Objects.requireNonNull(observer, "observer");
         Objects.requireNonNull(executor, "executor");
         if (core.session().state() == ConnectionState.CLOSED) {
-            throw Failures.noAnswer(core, "election " + name(), Code.CLOSED);
+            throw ClientExceptions.noAnswer(core, "election " + name(), ResultCode.CLOSED);
         }
         return new LeaderObservation(core, trees, lock, observer, executor);
     }
@@ -282,7 +284,7 @@ public final class QueueElection implements LeaderElection {
 
     @Override
     public CompletionStage<Void> closeAsync() {
-        Term last;
+        LeadershipTerm last;
         guard.lock();
         try {
             state.set(State.CLOSED);
@@ -304,7 +306,7 @@ public final class QueueElection implements LeaderElection {
     private static final class LeaderObservation implements Registration {
         private static final long AGAIN_MILLIS = 200;
 
-        private final ClientCore core;
+        private final SharedClientState core;
         private final TreeWatches trees;
         private final DistributedLock lock;
         private final LeaderObserver observer;
@@ -318,7 +320,11 @@ public final class QueueElection implements LeaderElection {
         private boolean again;
 
         LeaderObservation(
-                ClientCore core, TreeWatches trees, DistributedLock lock, LeaderObserver observer, Executor executor) {
+                SharedClientState core,
+                TreeWatches trees,
+                DistributedLock lock,
+                LeaderObserver observer,
+                Executor executor) {
             this.core = core;
             this.trees = trees;
             this.lock = lock;

@@ -3,14 +3,14 @@ package io.latchkey.client.internal.group;
 import io.latchkey.client.ConnectionState;
 import io.latchkey.client.LatchkeyException;
 import io.latchkey.client.Membership;
-import io.latchkey.client.internal.recipe.Failures;
-import io.latchkey.client.internal.recipe.NamedNode;
-import io.latchkey.client.internal.recipe.Wait;
-import io.latchkey.client.internal.session.ClientCore;
-import io.latchkey.client.internal.session.Code;
-import io.latchkey.client.internal.session.SerialWorker.SerialExecutor;
+import io.latchkey.client.internal.recipe.ClientExceptions;
+import io.latchkey.client.internal.recipe.PendingOperation;
+import io.latchkey.client.internal.recipe.RecipePath;
+import io.latchkey.client.internal.session.ResultCode;
+import io.latchkey.client.internal.session.SerialTaskRunner.SerialExecutor;
 import io.latchkey.client.internal.session.ServerSession;
 import io.latchkey.client.internal.session.SessionListener;
+import io.latchkey.client.internal.session.SharedClientState;
 import io.latchkey.client.internal.session.ZkRequest;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,12 +29,12 @@ import org.slf4j.LoggerFactory;
  * at a time makes it so. When an answer is lost, the request is sent again, which does no harm. All but the state
  * belongs to the loop.
  */
-final class GroupMember extends Wait<Membership> implements Membership {
+final class GroupMember extends PendingOperation<Membership> implements Membership {
     private static final Logger LOG = LoggerFactory.getLogger(GroupMember.class);
     private static final int DATA_BYTES_MAX = 1_000_000;
     private static final long AGAIN_MILLIS = 200;
 
-    private final NamedNode at;
+    private final RecipePath at;
     private final boolean rejoins;
     private final String id;
     private final AtomicReference<State> state = new AtomicReference<>(State.REJOINING);
@@ -48,7 +48,7 @@ final class GroupMember extends Wait<Membership> implements Membership {
     private boolean leaving;
     private boolean busy;
 
-    GroupMember(ClientCore core, NamedNode at, byte[] data, boolean rejoins) {
+    GroupMember(SharedClientState core, RecipePath at, byte[] data, boolean rejoins) {
         super(core);
         this.at = at;
         this.id = core.newId().toString();
@@ -118,11 +118,11 @@ final class GroupMember extends Wait<Membership> implements Membership {
             core.session().submit(ZkRequest.writeNode(path(), data, -1), session, outcome -> {
                 if (outcome.ok()) {
                     written = data;
-                } else if (outcome.code() == Code.NO_NODE) {
+                } else if (outcome.code() == ResultCode.NO_NODE) {
                     home = null; // somebody has removed it: it is made again
                     written = null;
                 }
-                onAnswer(outcome.code() == Code.NO_NODE ? Code.OK : outcome.code());
+                onAnswer(outcome.code() == ResultCode.NO_NODE ? ResultCode.OK : outcome.code());
             });
         } else {
             writes.forEach(write -> write.complete(null));
@@ -136,9 +136,9 @@ final class GroupMember extends Wait<Membership> implements Membership {
         core.session().submit(ZkRequest.createNode(path(), data, ZkRequest.Mode.EPHEMERAL), null, outcome -> {
             if (outcome.ok()) {
                 enter(outcome.serverSession(), data);
-            } else if (outcome.code() == Code.NODE_EXISTS) {
+            } else if (outcome.code() == ResultCode.NODE_EXISTS) {
                 adopt();
-            } else if (outcome.code() == Code.NO_NODE) {
+            } else if (outcome.code() == ResultCode.NO_NODE) {
                 at.makeContainer(core.session(), this::onAnswer);
             } else {
                 onAnswer(outcome.code());
@@ -173,7 +173,7 @@ final class GroupMember extends Wait<Membership> implements Membership {
         proceed();
     }
 
-    private void onAnswer(Code code) {
+    private void onAnswer(ResultCode code) {
         busy = false;
         switch (code) {
             case OK, NO_NODE -> {
@@ -184,7 +184,7 @@ final class GroupMember extends Wait<Membership> implements Membership {
             }
             case CONNECTION_LOST, SESSION_EXPIRED -> proceed();
             case CLOSED -> finish();
-            default -> trouble(Failures.of(core, "group " + at.name(), code));
+            default -> trouble(ClientExceptions.of(core, "group " + at.name(), code));
         }
     }
 

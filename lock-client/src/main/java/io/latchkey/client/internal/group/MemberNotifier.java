@@ -1,8 +1,8 @@
 package io.latchkey.client.internal.group;
 
 import io.latchkey.client.GroupListener;
-import io.latchkey.client.internal.session.ClientCore;
-import io.latchkey.client.internal.session.SerialWorker.SerialExecutor;
+import io.latchkey.client.internal.session.SerialTaskRunner.SerialExecutor;
+import io.latchkey.client.internal.session.SharedClientState;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * listener is, only the newest state waits for it.
  */
 final class MemberNotifier {
-    private final ClientCore core;
+    private final SharedClientState core;
     private final GroupListener listener;
     private final Executor executor;
     private final AtomicReference<@Nullable Map<String, byte[]>> newest = new AtomicReference<>();
@@ -23,7 +23,7 @@ final class MemberNotifier {
     /** Used only by the executor's turns, which never run at the same time. */
     private final Map<String, byte[]> told = new HashMap<>();
 
-    MemberNotifier(ClientCore core, GroupListener listener, Executor executor) {
+    MemberNotifier(SharedClientState core, GroupListener listener, Executor executor) {
         this.core = core;
         this.listener = listener;
         this.executor = new SerialExecutor(executor);

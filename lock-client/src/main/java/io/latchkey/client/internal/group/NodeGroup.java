@@ -5,12 +5,12 @@ import io.latchkey.client.DGroup;
 import io.latchkey.client.GroupListener;
 import io.latchkey.client.GroupView;
 import io.latchkey.client.Membership;
-import io.latchkey.client.internal.recipe.Failures;
-import io.latchkey.client.internal.recipe.NamedNode;
-import io.latchkey.client.internal.session.ClientCore;
-import io.latchkey.client.internal.session.Code;
-import io.latchkey.client.internal.session.Outcome;
+import io.latchkey.client.internal.recipe.ClientExceptions;
+import io.latchkey.client.internal.recipe.RecipePath;
+import io.latchkey.client.internal.session.RequestResult;
+import io.latchkey.client.internal.session.ResultCode;
 import io.latchkey.client.internal.session.SessionListener;
+import io.latchkey.client.internal.session.SharedClientState;
 import io.latchkey.client.internal.session.WatchEvent;
 import io.latchkey.client.internal.session.ZkRequest;
 import io.latchkey.client.internal.watch.TreeWatches;
@@ -29,15 +29,15 @@ import org.jspecify.annotations.Nullable;
 
 /** A group is a node whose children are the members. */
 public final class NodeGroup implements DGroup {
-    private final ClientCore core;
+    private final SharedClientState core;
     private final TreeWatches trees;
-    private final NamedNode at;
+    private final RecipePath at;
 
     /** By its name. */
-    public NodeGroup(ClientCore core, TreeWatches trees, String name) {
+    public NodeGroup(SharedClientState core, TreeWatches trees, String name) {
         this.core = core;
         this.trees = trees;
-        this.at = new NamedNode(core.options().lockRoot(), "_groups", name);
+        this.at = new RecipePath(core.options().lockRoot(), "_groups", name);
     }
 
     @Override
@@ -95,7 +95,7 @@ public final class NodeGroup implements DGroup {
         private static final long AGAIN_MILLIS = 200;
         private static final byte[] NO_DATA = {};
 
-        private final ClientCore core;
+        private final SharedClientState core;
         private final TreeWatches trees;
         private final String path;
         private final @Nullable MemberNotifier news;
@@ -116,7 +116,7 @@ public final class NodeGroup implements DGroup {
         private int round;
         private int awaited;
 
-        MemberMirror(ClientCore core, TreeWatches trees, NamedNode at, @Nullable MemberNotifier news) {
+        MemberMirror(SharedClientState core, TreeWatches trees, RecipePath at, @Nullable MemberNotifier news) {
             this.core = core;
             this.trees = trees;
             this.path = at.path();
@@ -131,7 +131,7 @@ public final class NodeGroup implements DGroup {
         }
 
         private void end() {
-            ready.completeExceptionally(Failures.noAnswer(core, "group " + path, Code.CLOSED));
+            ready.completeExceptionally(ClientExceptions.noAnswer(core, "group " + path, ResultCode.CLOSED));
         }
 
         private void pause() {
@@ -168,7 +168,7 @@ public final class NodeGroup implements DGroup {
                         if (mine != round || closed) {
                             return;
                         }
-                        if (outcome.ok() || outcome.code() == Code.NO_NODE) {
+                        if (outcome.ok() || outcome.code() == ResultCode.NO_NODE) {
                             readAll(mine, outcome.ok() ? outcome.get() : List.of());
                         } else {
                             again(outcome.code());
@@ -206,7 +206,7 @@ public final class NodeGroup implements DGroup {
             }
         }
 
-        private void onRead(String id, Outcome<ZkRequest.NodeData> outcome) {
+        private void onRead(String id, RequestResult<ZkRequest.NodeData> outcome) {
             if (closed) {
                 return;
             }
@@ -214,7 +214,7 @@ public final class NodeGroup implements DGroup {
                 byte @Nullable [] data = outcome.get().data();
                 members.put(id, data == null ? NO_DATA : data);
                 publish();
-            } else if (outcome.code() == Code.NO_NODE) {
+            } else if (outcome.code() == ResultCode.NO_NODE) {
                 remove(id);
             } else {
                 again(outcome.code());
@@ -228,9 +228,9 @@ public final class NodeGroup implements DGroup {
         }
 
         /** If the connection is gone, the next one reads everything; otherwise this does, after a pause. */
-        private void again(Code code) {
+        private void again(ResultCode code) {
             pause();
-            if (code != Code.CONNECTION_LOST && code != Code.SESSION_EXPIRED && code != Code.CLOSED) {
+            if (code != ResultCode.CONNECTION_LOST && code != ResultCode.SESSION_EXPIRED && code != ResultCode.CLOSED) {
                 int mine = round;
                 core.loop().after(AGAIN_MILLIS, () -> {
                     if (mine == round && !closed) {

@@ -23,7 +23,11 @@ import org.jspecify.annotations.Nullable;
  * @param throughOutages whether to try again when an outage has ended a try
  */
 record AttemptRunner<L>(
-        LockQueues queues, String what, Function<L, List<Hold>> holds, Consumer<L> giveBack, boolean throughOutages) {
+        LockQueues queues,
+        String what,
+        Function<L, List<HeldLock>> holds,
+        Consumer<L> giveBack,
+        boolean throughOutages) {
     /** A thread that waits for so long may wait for itself. */
     private static final long LONG_NANOS = TimeUnit.SECONDS.toNanos(10);
 
@@ -36,21 +40,22 @@ record AttemptRunner<L>(
         return new AttemptRunner<>(queues, what, holds, giveBack, true);
     }
 
-    private Attempt<L> attempt(AcquireOptions options, Function<AcquireOptions, Attempt<L>> tries) {
+    private AcquireAttempt<L> attempt(AcquireOptions options, Function<AcquireOptions, AcquireAttempt<L>> tries) {
         return throughOutages ? new RepeatedTry(options, tries) : tries.apply(options);
     }
 
     /** Gets it without a deadline. */
-    L await(Function<AcquireOptions, Attempt<L>> tries) throws InterruptedException {
+    L await(Function<AcquireOptions, AcquireAttempt<L>> tries) throws InterruptedException {
         return await(AcquireOptions.waitForever(), tries)
                 .orElseThrow(() -> new IllegalStateException("an attempt without a deadline ended without a lease"));
     }
 
     /** @param tries makes an attempt with these options */
-    Optional<L> await(AcquireOptions options, Function<AcquireOptions, Attempt<L>> tries) throws InterruptedException {
-        Attempt<L> attempt = attempt(options, tries);
+    Optional<L> await(AcquireOptions options, Function<AcquireOptions, AcquireAttempt<L>> tries)
+            throws InterruptedException {
+        AcquireAttempt<L> attempt = attempt(options, tries);
         queues.core.checkMayWait();
-        LeaseTaker taker = LeaseTaker.here();
+        AcquisitionSite taker = AcquisitionSite.here();
         if (options.waitAtMost() == null) {
             attempt.declareHeld(queues.recentHolds.ownedBy(taker));
         }
@@ -67,7 +72,7 @@ record AttemptRunner<L>(
     }
 
     /** Returns when the wait is over, or has been long. */
-    private void suspectIfLong(Attempt<L> attempt, LeaseTaker taker) throws InterruptedException {
+    private void suspectIfLong(AcquireAttempt<L> attempt, AcquisitionSite taker) throws InterruptedException {
         MonotonicClock clock = queues.core.options().clock();
         long begunNanos = clock.nanos();
         while (clock.nanos() - begunNanos < LONG_NANOS) {
@@ -78,7 +83,7 @@ record AttemptRunner<L>(
         queues.core.onLoop(() -> attempt.suspect(taker));
     }
 
-    private static boolean endsSoon(Attempt<?> attempt) throws InterruptedException {
+    private static boolean endsSoon(AcquireAttempt<?> attempt) throws InterruptedException {
         try {
             attempt.result().get(LOOK_MILLIS, TimeUnit.MILLISECONDS);
             return true;
@@ -90,7 +95,7 @@ record AttemptRunner<L>(
     }
 
     /** Withdraws an attempt, and gives back what it may have been granted at this very moment. */
-    private void abandon(Attempt<L> attempt) {
+    private void abandon(AcquireAttempt<L> attempt) {
         if (!attempt.result().cancel(false)) {
             var unused = attempt.result().thenAccept(granted -> granted.ifPresent(giveBack));
         }
@@ -98,8 +103,8 @@ record AttemptRunner<L>(
     }
 
     /** Starts an attempt. If the caller cancels the returned future, or makes it fail, the attempt is withdrawn. */
-    CompletableFuture<L> async(AcquireOptions options, Function<AcquireOptions, Attempt<L>> tries) {
-        Attempt<L> attempt = attempt(options, tries);
+    CompletableFuture<L> async(AcquireOptions options, Function<AcquireOptions, AcquireAttempt<L>> tries) {
+        AcquireAttempt<L> attempt = attempt(options, tries);
         CompletableFuture<L> outer = new CompletableFuture<>();
         var unusedInner = attempt.result().whenComplete((granted, failure) -> {
             if (!outer.isCancelled()) {
@@ -123,8 +128,8 @@ record AttemptRunner<L>(
         return outer;
     }
 
-    private void start(Attempt<L> attempt) {
-        queues.counts.follow(attempt.result(), lease -> holds.apply(lease).forEach(Hold::count));
+    private void start(AcquireAttempt<L> attempt) {
+        queues.counts.follow(attempt.result(), lease -> holds.apply(lease).forEach(HeldLock::count));
         queues.core.onLoop(attempt::start);
     }
 
@@ -141,16 +146,16 @@ record AttemptRunner<L>(
      * Tries again when an outage has ended the try before, as long as there is time. Each try belongs to one session,
      * so it stands at the end of the queue again.
      */
-    private final class RepeatedTry extends Attempt<L> {
+    private final class RepeatedTry extends AcquireAttempt<L> {
         private final AcquireOptions options;
-        private final Function<AcquireOptions, Attempt<L>> tries;
+        private final Function<AcquireOptions, AcquireAttempt<L>> tries;
         private final long beginNanos = nanos();
-        private @Nullable Attempt<L> present;
+        private @Nullable AcquireAttempt<L> present;
         private boolean afterOutage;
         private List<Long> held = List.of();
 
         /** @param tries makes a try with these options, of which only the time is another each time */
-        RepeatedTry(AcquireOptions options, Function<AcquireOptions, Attempt<L>> tries) {
+        RepeatedTry(AcquireOptions options, Function<AcquireOptions, AcquireAttempt<L>> tries) {
             super(AttemptRunner.this.queues, what, options.waitAtMost());
             this.options = options;
             this.tries = tries;
@@ -165,7 +170,7 @@ record AttemptRunner<L>(
             if (isDone()) {
                 return;
             }
-            Attempt<L> next = tries.apply(options.withWaitAtMost(rest()));
+            AcquireAttempt<L> next = tries.apply(options.withWaitAtMost(rest()));
             next.declareHeld(held);
             present = next;
             var unused = next.result().whenComplete((granted, failure) -> {
@@ -191,7 +196,7 @@ record AttemptRunner<L>(
         }
 
         @Override
-        void suspect(LeaseTaker waiting) {
+        void suspect(AcquisitionSite waiting) {
             if (present != null) {
                 present.suspect(waiting);
             }

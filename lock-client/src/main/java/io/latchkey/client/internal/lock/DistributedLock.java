@@ -4,9 +4,9 @@ import io.latchkey.client.AcquireOptions;
 import io.latchkey.client.DLock;
 import io.latchkey.client.LockInfo;
 import io.latchkey.client.LockLease;
-import io.latchkey.client.internal.recipe.Failures;
-import io.latchkey.client.internal.session.Code;
-import io.latchkey.client.internal.session.Outcome;
+import io.latchkey.client.internal.recipe.ClientExceptions;
+import io.latchkey.client.internal.session.RequestResult;
+import io.latchkey.client.internal.session.ResultCode;
 import io.latchkey.client.internal.session.ZkRequest;
 import io.latchkey.protocol.EntryName;
 import io.latchkey.protocol.EntryName.EntryKind;
@@ -82,7 +82,7 @@ public final class DistributedLock implements DLock {
         return tries.async(options, each -> attempt(each, onQueued));
     }
 
-    private Attempt<LockLease> attempt(AcquireOptions options, Runnable onQueued) {
+    private AcquireAttempt<LockLease> attempt(AcquireOptions options, Runnable onQueued) {
         return new LockAttempt(queues, path, kind, options, onQueued);
     }
 
@@ -128,7 +128,7 @@ public final class DistributedLock implements DLock {
     }
 
     private CompletableFuture<Boolean> releaseRequest() {
-        ReleaseRequest request = new ReleaseRequest(queues, path);
+        RevocationRequest request = new RevocationRequest(queues, path);
         queues.core.onLoop(request::start);
         return request.result;
     }
@@ -168,7 +168,7 @@ public final class DistributedLock implements DLock {
         private final List<LockInfo.Entry> entries = new ArrayList<>();
         private final int entriesMax;
         private int awaited;
-        private @Nullable Code trouble;
+        private @Nullable ResultCode trouble;
         private int rounds;
 
         /** @param entriesMax how many of the first to describe */
@@ -182,8 +182,8 @@ public final class DistributedLock implements DLock {
             queues.listings.list(path.path(), null, this::onListed);
         }
 
-        private void onListed(Outcome<QueueSnapshot> outcome) {
-            if (outcome.code() == Code.NO_NODE) {
+        private void onListed(RequestResult<QueueSnapshot> outcome) {
+            if (outcome.code() == ResultCode.NO_NODE) {
                 result.complete(new LockInfo(path.name(), List.of(), 0));
             } else if (!outcome.ok()) {
                 tryAgain(outcome.code());
@@ -201,7 +201,7 @@ public final class DistributedLock implements DLock {
                     awaited--;
                     if (outcome.ok()) {
                         entries.add(describe(outcome.get()));
-                    } else if (outcome.code() != Code.NO_NODE) {
+                    } else if (outcome.code() != ResultCode.NO_NODE) {
                         trouble = outcome.code();
                     }
                     finishAt(queue.size());
@@ -220,8 +220,8 @@ public final class DistributedLock implements DLock {
             }
         }
 
-        private void tryAgain(Code code) {
-            if (code != Code.CONNECTION_LOST || ++rounds > ROUNDS_MAX) {
+        private void tryAgain(ResultCode code) {
+            if (code != ResultCode.CONNECTION_LOST || ++rounds > ROUNDS_MAX) {
                 fail(code);
                 return;
             }
@@ -239,8 +239,9 @@ public final class DistributedLock implements DLock {
                     node.stat().ephemeralOwner());
         }
 
-        private void fail(Code code) {
-            result.completeExceptionally(Failures.noAnswer(queues.core, "cannot inspect lock " + path.name(), code));
+        private void fail(ResultCode code) {
+            result.completeExceptionally(
+                    ClientExceptions.noAnswer(queues.core, "cannot inspect lock " + path.name(), code));
         }
     }
 }

@@ -1,8 +1,8 @@
 package io.latchkey.client.internal.lock;
 
-import io.latchkey.client.internal.session.Code;
 import io.latchkey.client.internal.session.LockRequest.EntryStatus;
-import io.latchkey.client.internal.session.Outcome;
+import io.latchkey.client.internal.session.RequestResult;
+import io.latchkey.client.internal.session.ResultCode;
 import io.latchkey.client.internal.session.ServerSession;
 import io.latchkey.client.internal.session.ZkRequest;
 import java.util.List;
@@ -20,7 +20,7 @@ final class EntryRequest {
         ZkRequest<List<EntryStatus>> request(boolean retried);
 
         /** The entries exist. If the wait is over, they must be removed again. */
-        void onEntries(List<EntryStatus> entries, Outcome<?> outcome);
+        void onEntries(List<EntryStatus> entries, RequestResult<?> outcome);
 
         /** Makes the nodes above the queue. Then goes on, unless the wait is over. */
         void makeParents(Runnable then);
@@ -36,12 +36,12 @@ final class EntryRequest {
     }
 
     private final LockQueues queues;
-    private final Attempt<?> wait;
+    private final AcquireAttempt<?> wait;
     private final Asker asker;
     /** The session in which the request was sent before. */
     private @Nullable ServerSession session;
 
-    EntryRequest(LockQueues queues, Attempt<?> wait, Asker asker) {
+    EntryRequest(LockQueues queues, AcquireAttempt<?> wait, Asker asker) {
         this.queues = queues;
         this.wait = wait;
         this.asker = asker;
@@ -57,7 +57,7 @@ final class EntryRequest {
         queues.session().submit(asker.request(session != null), session, this::onAnswer);
     }
 
-    private void onAnswer(Outcome<List<EntryStatus>> outcome) {
+    private void onAnswer(RequestResult<List<EntryStatus>> outcome) {
         switch (outcome.code()) {
             case OK -> asker.onEntries(outcome.get(), outcome);
             case NOT_EMPTY -> wait.withdraw();
@@ -82,7 +82,7 @@ final class EntryRequest {
     private void onLost(@Nullable ServerSession sentIn) {
         session = sentIn;
         if (sentIn == null || !sentIn.alive()) {
-            wait.fail(Code.SESSION_EXPIRED);
+            wait.fail(ResultCode.SESSION_EXPIRED);
         } else if (wait.isDone()) {
             asker.recover(sentIn);
         } else {
@@ -90,7 +90,7 @@ final class EntryRequest {
         }
     }
 
-    private void onRefused(Code code) {
+    private void onRefused(ResultCode code) {
         wait.fail(code);
         if (session != null) {
             asker.recover(session);

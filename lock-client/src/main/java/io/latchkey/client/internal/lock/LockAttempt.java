@@ -2,17 +2,17 @@ package io.latchkey.client.internal.lock;
 
 import io.latchkey.client.AcquireOptions;
 import io.latchkey.client.LockLease;
-import io.latchkey.client.internal.recipe.Wait;
-import io.latchkey.client.internal.session.Code;
+import io.latchkey.client.internal.recipe.PendingOperation;
 import io.latchkey.client.internal.session.EntryListener;
 import io.latchkey.client.internal.session.LockRequest;
 import io.latchkey.client.internal.session.LockRequest.EntryStatus;
-import io.latchkey.client.internal.session.Outcome;
+import io.latchkey.client.internal.session.RequestResult;
+import io.latchkey.client.internal.session.ResultCode;
 import io.latchkey.client.internal.session.ServerSession;
 import io.latchkey.client.internal.session.ZkRequest;
 import io.latchkey.protocol.EntryName;
 import io.latchkey.protocol.EntryName.EntryKind;
-import io.latchkey.protocol.HeldMark;
+import io.latchkey.protocol.HeldLocksMarker;
 import io.latchkey.protocol.LockDelay;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * <p>An attempt belongs to the session that made its entry, and fails when that session ends. It never goes on in
  * another session: the old entry is still visible for a while, and could be mistaken for the new one.
  */
-final class LockAttempt extends Attempt<LockLease> implements LockQueues.Member {
+final class LockAttempt extends AcquireAttempt<LockLease> implements LockQueues.Member {
     /** Where the servers say why they have ended waits, by token. */
     private static final String DEADLOCKS = "/latchkey/deadlocks";
 
@@ -62,14 +62,14 @@ final class LockAttempt extends Attempt<LockLease> implements LockQueues.Member 
 
     @Override
     void declareHeld(List<Long> czxids) {
-        prefix = prefix.substring(0, prefix.length() - kind.mark().length()) + HeldMark.of(czxids) + kind.mark();
+        prefix = prefix.substring(0, prefix.length() - kind.mark().length()) + HeldLocksMarker.of(czxids) + kind.mark();
     }
 
     /** What the names of all its entries begin with: a UUID, then what others must know of the hold. */
     private String prefix(UUID id) {
         long ours = (id.getMostSignificantBits() & ~0xf000L) | 8L << 12; // others know our entries by this version
         return "_c_" + new UUID(ours, id.getLeastSignificantBits()) + "-"
-                + LockDelay.mark(Wait.millis(options.lockDelay()))
+                + LockDelay.mark(PendingOperation.millis(options.lockDelay()))
                 + (options.victim() ? EntryName.VICTIM : "")
                 + (options.revocable() ? EntryName.REVOCABLE : "")
                 + (queues.areElections() ? EntryName.CANDIDATE : "")
@@ -92,7 +92,7 @@ final class LockAttempt extends Attempt<LockLease> implements LockQueues.Member 
     // ---- as a part of several
 
     /**
-     * Begins without doing anything: a {@link JointAttempt} makes the entry together with others, and limits the time.
+     * Begins without doing anything: a {@link MultiLockAttempt} makes the entry together with others, and limits the time.
      */
     void startJoined() {
         joined = true;
@@ -105,7 +105,7 @@ final class LockAttempt extends Attempt<LockLease> implements LockQueues.Member 
     }
 
     /** The servers have made the entry, and tell what becomes of it. */
-    void onStatus(EntryStatus entry, Outcome<?> outcome) {
+    void onStatus(EntryStatus entry, RequestResult<?> outcome) {
         LatchkeyProtocol served = new LatchkeyProtocol(this);
         way = served;
         served.onEntry(entry, outcome);
@@ -115,7 +115,7 @@ final class LockAttempt extends Attempt<LockLease> implements LockQueues.Member 
      * Goes on with an entry that was made for this attempt already, in place of {@link #start}. The server tells what
      * becomes of the entry.
      */
-    void goOn(EntryStatus entry, Outcome<?> outcome) {
+    void goOn(EntryStatus entry, RequestResult<?> outcome) {
         if (!isDone()) {
             queues.addWaiting(this);
         }
@@ -182,7 +182,7 @@ final class LockAttempt extends Attempt<LockLease> implements LockQueues.Member 
     }
 
     /** The entry exists. If nobody wants it any more, it is removed. */
-    void entered(String entry, long itsCzxid, Outcome<?> outcome) {
+    void entered(String entry, long itsCzxid, RequestResult<?> outcome) {
         node = entry;
         czxid = itsCzxid;
         home = outcome.serverSession();
@@ -201,7 +201,7 @@ final class LockAttempt extends Attempt<LockLease> implements LockQueues.Member 
         queues.makeParents(path, code -> {
             // Without a connection, the next try finds out itself what is missing. If a parent is missing, another
             // client may be about to make it.
-            if (!isDone() && (code == Code.OK || code == Code.CONNECTION_LOST)) {
+            if (!isDone() && (code == ResultCode.OK || code == ResultCode.CONNECTION_LOST)) {
                 then.run();
             } else {
                 fail(code);
@@ -216,12 +216,13 @@ final class LockAttempt extends Attempt<LockLease> implements LockQueues.Member 
         ServerSession session = home;
         String mine = node;
         if (session == null || mine == null || !session.alive()) {
-            fail(Code.SESSION_EXPIRED);
+            fail(ResultCode.SESSION_EXPIRED);
             return;
         }
         node = null; // it is the hold's from here on
         end();
-        Hold hold = new Hold(queues, List.of(path.entry(mine)), queues.token(path.name(), czxid), session, options);
+        HeldLock hold =
+                new HeldLock(queues, List.of(path.entry(mine)), queues.token(path.name(), czxid), session, options);
         hold.begin(followed);
         if (!joined) { // otherwise the limit begins when all parts are granted
             hold.limit();
@@ -233,7 +234,7 @@ final class LockAttempt extends Attempt<LockLease> implements LockQueues.Member 
     }
 
     @Override
-    void suspect(LeaseTaker waiting) {
+    void suspect(AcquisitionSite waiting) {
         if (options.waitAtMost() == null && node != null) {
             failIfOwn(queues.heldBy(waiting, path.path()));
         }
@@ -242,18 +243,18 @@ final class LockAttempt extends Attempt<LockLease> implements LockQueues.Member 
     @Override
     public void onExpired(ServerSession ended) {
         if (home == ended) {
-            fail(Code.SESSION_EXPIRED);
+            fail(ResultCode.SESSION_EXPIRED);
         }
     }
 
     @Override
     public void onClosed() {
-        fail(Code.CLOSED);
+        fail(ResultCode.CLOSED);
     }
 
     @Override
-    void fail(Code code) {
-        if (code == Code.NO_NODE) {
+    void fail(ResultCode code) {
+        if (code == ResultCode.NO_NODE) {
             fail("the parent znode of " + path.root() + " does not exist");
         } else {
             super.fail(code);
@@ -336,11 +337,11 @@ final class LockAttempt extends Attempt<LockLease> implements LockQueues.Member 
         }
 
         @Override
-        public void onEntries(List<EntryStatus> entries, Outcome<?> outcome) {
+        public void onEntries(List<EntryStatus> entries, RequestResult<?> outcome) {
             onEntry(entries.get(0), outcome);
         }
 
-        void onEntry(EntryStatus entry, Outcome<?> outcome) {
+        void onEntry(EntryStatus entry, RequestResult<?> outcome) {
             if (entry.state() == EntryStatus.State.GONE) {
                 attempt.belongsTo(outcome.serverSession());
                 attempt.failRemoved();

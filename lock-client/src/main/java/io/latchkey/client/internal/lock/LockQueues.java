@@ -7,10 +7,10 @@ import io.latchkey.client.LockUsage;
 import io.latchkey.client.LossReason;
 import io.latchkey.client.internal.recipe.NodeRemoval;
 import io.latchkey.client.internal.recipe.PathCreation;
-import io.latchkey.client.internal.session.ClientCore;
-import io.latchkey.client.internal.session.Code;
-import io.latchkey.client.internal.session.Outcome;
+import io.latchkey.client.internal.session.RequestResult;
+import io.latchkey.client.internal.session.ResultCode;
 import io.latchkey.client.internal.session.ServerSession;
+import io.latchkey.client.internal.session.SharedClientState;
 import io.latchkey.client.internal.session.ZkRequest;
 import io.latchkey.client.internal.session.ZkSession;
 import io.latchkey.client.session.Loop;
@@ -54,14 +54,14 @@ final class LockQueues {
         void onClosed();
     }
 
-    final ClientCore core;
+    final SharedClientState core;
     private final String apart;
     final QueueListings listings;
     final PermitMaximumWatches maxWatches;
     /** Any thread. */
     final LockCounts counts;
 
-    final ThreadHolds threadHolds = new ThreadHolds();
+    final ThreadHoldCounts threadHolds = new ThreadHoldCounts();
     final RecentHolds recentHolds = new RecentHolds();
     final KazooWarnings kazooWarnings = new KazooWarnings();
     private final Set<Member> waiting = new LinkedHashSet<>();
@@ -73,7 +73,7 @@ final class LockQueues {
      *
      * @param apart goes before the names in tokens, so that a resource can tell them from tokens of another root
      */
-    LockQueues(ClientCore core, String apart) {
+    LockQueues(SharedClientState core, String apart) {
         this.core = core;
         this.apart = apart;
         this.listings = new QueueListings(core.loop(), core.session());
@@ -140,11 +140,11 @@ final class LockQueues {
      *
      * @param waiting the thread, which waits for more of it
      */
-    List<Hold> heldBy(LeaseTaker waiting, String path) {
-        List<Hold> own = new ArrayList<>();
+    List<HeldLock> heldBy(AcquisitionSite waiting, String path) {
+        List<HeldLock> own = new ArrayList<>();
         for (Member member : held) {
-            if (member instanceof Hold hold && hold.entryPath().startsWith(path + "/")) {
-                LeaseTaker taker = hold.taker();
+            if (member instanceof HeldLock hold && hold.entryPath().startsWith(path + "/")) {
+                AcquisitionSite taker = hold.taker();
                 if (taker != null && taker.thread() == waiting.thread() && taker.isWithin(waiting)) {
                     own.add(hold);
                 }
@@ -169,7 +169,7 @@ final class LockQueues {
     }
 
     /** Makes the nodes above a queue; what exists already stays. */
-    void makeParents(QueuePath path, Consumer<Code> done) {
+    void makeParents(QueuePath path, Consumer<ResultCode> done) {
         PathCreation.make(session(), path.fixedParents(), path.containers(), done);
     }
 
@@ -257,21 +257,21 @@ final class LockQueues {
 
         private final Loop loop;
         private final ZkSession session;
-        private final Map<Key, List<Consumer<Outcome<QueueSnapshot>>>> asked = new HashMap<>();
+        private final Map<Key, List<Consumer<RequestResult<QueueSnapshot>>>> asked = new HashMap<>();
 
         QueueListings(Loop loop, ZkSession session) {
             this.loop = loop;
             this.session = session;
         }
 
-        /** Lists the queue behind everything submitted so far. A queue that doesn't exist is {@link Code#NO_NODE}. */
-        void list(String path, @Nullable ServerSession scope, Consumer<Outcome<QueueSnapshot>> callback) {
+        /** Lists the queue behind everything submitted so far. A queue that doesn't exist is {@link ResultCode#NO_NODE}. */
+        void list(String path, @Nullable ServerSession scope, Consumer<RequestResult<QueueSnapshot>> callback) {
             if (session.state() == ConnectionState.CLOSED) {
-                callback.accept(new Outcome<>(Code.CLOSED, null, 0, null));
+                callback.accept(new RequestResult<>(ResultCode.CLOSED, null, 0, null));
                 return;
             }
             Key key = new Key(path, scope);
-            List<Consumer<Outcome<QueueSnapshot>>> callbacks = asked.get(key);
+            List<Consumer<RequestResult<QueueSnapshot>>> callbacks = asked.get(key);
             if (callbacks == null) {
                 callbacks = new ArrayList<>(1);
                 asked.put(key, callbacks);
@@ -281,14 +281,14 @@ final class LockQueues {
         }
 
         private void send(Key key) {
-            List<Consumer<Outcome<QueueSnapshot>>> callbacks = asked.remove(key);
+            List<Consumer<RequestResult<QueueSnapshot>>> callbacks = asked.remove(key);
             if (callbacks == null) {
                 return;
             }
             session.submit(ZkRequest.listChildren(key.path(), null), key.scope(), outcome -> {
                 QueueSnapshot queue = outcome.ok() ? QueueSnapshot.of(outcome.get()) : null;
-                Outcome<QueueSnapshot> read =
-                        new Outcome<>(outcome.code(), queue, outcome.zxid(), outcome.serverSession());
+                RequestResult<QueueSnapshot> read =
+                        new RequestResult<>(outcome.code(), queue, outcome.zxid(), outcome.serverSession());
                 callbacks.forEach(callback -> callback.accept(read));
             });
         }

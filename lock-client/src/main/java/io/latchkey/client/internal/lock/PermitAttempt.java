@@ -2,10 +2,10 @@ package io.latchkey.client.internal.lock;
 
 import io.latchkey.client.AcquireOptions;
 import io.latchkey.client.LockLease;
-import io.latchkey.client.internal.session.Code;
 import io.latchkey.client.internal.session.LockRequest;
 import io.latchkey.client.internal.session.LockRequest.EntryStatus;
-import io.latchkey.client.internal.session.Outcome;
+import io.latchkey.client.internal.session.RequestResult;
+import io.latchkey.client.internal.session.ResultCode;
 import io.latchkey.client.internal.session.ServerSession;
 import io.latchkey.client.internal.session.Transaction;
 import io.latchkey.client.internal.session.WatchEvent;
@@ -27,9 +27,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Loop only, except {@link #result}.
  */
-final class PermitAttempt extends Attempt<LockLease> implements EntryRequest.Asker {
+final class PermitAttempt extends AcquireAttempt<LockLease> implements EntryRequest.Asker {
     private final PermitPath path;
-    private final PermitMaximum max;
+    private final SemaphoreLimit max;
     private final AcquireOptions options;
     private final int permits;
     /** The attempt to get the shared lock. Whoever holds it is the first of the queue. */
@@ -39,12 +39,12 @@ final class PermitAttempt extends Attempt<LockLease> implements EntryRequest.Ask
     /** What the names of these permits begin with, and no other names. */
     private final String prefix;
     /** The shared lock, once it is held. */
-    private @Nullable Hold first;
+    private @Nullable HeldLock first;
     /** Whether the transaction is under way: its answer tells what becomes of the entry. */
     private boolean leaving;
 
     /** Prepares a try. Any thread. */
-    PermitAttempt(LockQueues queues, PermitPath path, PermitMaximum max, int permits, AcquireOptions options) {
+    PermitAttempt(LockQueues queues, PermitPath path, SemaphoreLimit max, int permits, AcquireOptions options) {
         super(queues, "semaphore " + path.name(), options.waitAtMost());
         this.path = path;
         this.max = max;
@@ -86,7 +86,7 @@ final class PermitAttempt extends Attempt<LockLease> implements EntryRequest.Ask
     }
 
     @Override
-    public void onEntries(List<EntryStatus> entries, Outcome<?> outcome) {
+    public void onEntries(List<EntryStatus> entries, RequestResult<?> outcome) {
         ServerSession session = outcome.serverSession();
         EntryStatus entry = entries.get(0);
         if (session != null && entry.path().startsWith(path.leases().path() + "/")) {
@@ -112,7 +112,7 @@ final class PermitAttempt extends Attempt<LockLease> implements EntryRequest.Ask
         }
     }
 
-    private void onFirst(Hold hold) {
+    private void onFirst(HeldLock hold) {
         first = hold;
         var unused = hold.lost.thenAccept(reason -> {
             if (!leaving) { // otherwise the answer tells
@@ -123,7 +123,7 @@ final class PermitAttempt extends Attempt<LockLease> implements EntryRequest.Ask
     }
 
     private void onLooked(boolean enough) {
-        Hold entry = first;
+        HeldLock entry = first;
         if (enough && entry != null) {
             leaving = true;
             take(entry.entryPath(), entry.home);
@@ -150,7 +150,7 @@ final class PermitAttempt extends Attempt<LockLease> implements EntryRequest.Ask
         queues.session().submit(Transaction.multi(swap), session, outcome -> {
             if (outcome.ok()) {
                 onAnswer(session, outcome.get());
-            } else if (outcome.code() == Code.CONNECTION_LOST) {
+            } else if (outcome.code() == ResultCode.CONNECTION_LOST) {
                 recover(session);
             } else {
                 failed(outcome.code());
@@ -159,17 +159,17 @@ final class PermitAttempt extends Attempt<LockLease> implements EntryRequest.Ask
     }
 
     private void onAnswer(ServerSession session, Transaction.MultiReply reply) {
-        if (reply.code() == Code.OK) {
+        if (reply.code() == ResultCode.OK) {
             List<String> made = new ArrayList<>();
             for (int i = 1; i <= permits; i++) {
                 made.add(reply.created(i).path());
             }
             taken(made, reply.created(1).stat().czxid(), session);
-        } else if (reply.faulty() == 0 && reply.code() == Code.NO_NODE) {
+        } else if (reply.faulty() == 0 && reply.code() == ResultCode.NO_NODE) {
             recover(session); // somebody has removed the entry, or an earlier request has done all this
-        } else if (reply.code() == Code.NO_NODE) {
+        } else if (reply.code() == ResultCode.NO_NODE) {
             queues.makeParents(path.leases(), code -> {
-                if (code == Code.OK || code == Code.CONNECTION_LOST) {
+                if (code == ResultCode.OK || code == ResultCode.CONNECTION_LOST) {
                     notTaken(session);
                 } else {
                     failed(code);
@@ -190,7 +190,7 @@ final class PermitAttempt extends Attempt<LockLease> implements EntryRequest.Ask
         queues.session().submit(ZkRequest.listChildren(path.leases().path(), null), session, listed -> {
             if (listed.ok()) {
                 onListed(session, listed.get());
-            } else if (listed.code() == Code.NO_NODE) {
+            } else if (listed.code() == ResultCode.NO_NODE) {
                 notTaken(session);
             } else {
                 recoverAfter(listed.code(), session);
@@ -199,7 +199,7 @@ final class PermitAttempt extends Attempt<LockLease> implements EntryRequest.Ask
     }
 
     /** Tries again as long as the session lives. To give up before could leave permits behind that nobody uses. */
-    private void recoverAfter(Code code, ServerSession session) {
+    private void recoverAfter(ResultCode code, ServerSession session) {
         queues.core.repeatAfter(code, () -> recover(session), this::failed);
     }
 
@@ -216,7 +216,7 @@ final class PermitAttempt extends Attempt<LockLease> implements EntryRequest.Ask
         queues.session().submit(ZkRequest.nodeExists(leases.get(0), null), session, first -> {
             if (first.ok()) {
                 taken(leases, first.get().czxid(), session);
-            } else if (first.code() == Code.NO_NODE) {
+            } else if (first.code() == ResultCode.NO_NODE) {
                 recover(session);
             } else {
                 recoverAfter(first.code(), session);
@@ -229,17 +229,17 @@ final class PermitAttempt extends Attempt<LockLease> implements EntryRequest.Ask
     /** The permits are taken, even if nobody wants them any more. */
     private void taken(List<String> leases, long czxid, ServerSession session) {
         leaving = false;
-        Hold entry = first;
+        HeldLock entry = first;
         if (entry != null) {
             first = null;
             entry.exchanged();
         }
         if (!session.alive()) {
-            fail(Code.SESSION_EXPIRED);
+            fail(ResultCode.SESSION_EXPIRED);
             return;
         }
         end();
-        Hold hold = new Hold(queues, leases, queues.token(path.name(), czxid), session, options);
+        HeldLock hold = new HeldLock(queues, leases, queues.token(path.name(), czxid), session, options);
         hold.begin(false);
         hold.limit();
         LockLease lease = new SingleLease(hold);
@@ -250,7 +250,7 @@ final class PermitAttempt extends Attempt<LockLease> implements EntryRequest.Ask
 
     /** No permit is taken. The entry is still in the queue, or somebody has removed it. */
     private void notTaken(ServerSession session) {
-        Hold entry = first;
+        HeldLock entry = first;
         if (entry == null) {
             queueLock.recover(session); // the lock may have an entry in the queue
             return;
@@ -267,9 +267,9 @@ final class PermitAttempt extends Attempt<LockLease> implements EntryRequest.Ask
     }
 
     /** The permits can't be had, or nobody can tell whether they are taken. */
-    private void failed(Code code) {
+    private void failed(ResultCode code) {
         leaving = false;
-        if (code == Code.NO_NODE) {
+        if (code == ResultCode.NO_NODE) {
             fail("the queue entry has been removed");
         } else {
             fail(code);
@@ -280,12 +280,12 @@ final class PermitAttempt extends Attempt<LockLease> implements EntryRequest.Ask
     // ---- ending
 
     @Override
-    void suspect(LeaseTaker waiting) {
-        List<Hold> own = queues.heldBy(waiting, path.leases().path());
+    void suspect(AcquisitionSite waiting) {
+        List<HeldLock> own = queues.heldBy(waiting, path.leases().path());
         int held = own.stream().mapToInt(hold -> hold.entries.size()).sum();
         if (options.waitAtMost() == null && held > 0) {
             max.read(null, null, (code, most) -> {
-                if (code == Code.OK && held + permits > most) { // else others may give theirs back
+                if (code == ResultCode.OK && held + permits > most) { // else others may give theirs back
                     failIfOwn(own);
                 }
             });
@@ -307,7 +307,7 @@ final class PermitAttempt extends Attempt<LockLease> implements EntryRequest.Ask
     private void leave() {
         freePermits.end();
         queueLock.withdraw();
-        Hold entry = first;
+        HeldLock entry = first;
         if (entry != null && !leaving) {
             first = null;
             var unused = entry.unshare();
@@ -321,9 +321,9 @@ final class PermitAttempt extends Attempt<LockLease> implements EntryRequest.Ask
     private static final class FreePermits {
         private final LockQueues queues;
         private final PermitPath path;
-        private final PermitMaximum max;
+        private final SemaphoreLimit max;
         private final int permits;
-        private final Attempt<?> wait;
+        private final AcquireAttempt<?> wait;
         private final Consumer<Boolean> told;
         private final Watcher watcher = this::onChange;
         /** The session that holds the watches; null if nothing is watched. */
@@ -343,9 +343,9 @@ final class PermitAttempt extends Attempt<LockLease> implements EntryRequest.Ask
         FreePermits(
                 LockQueues queues,
                 PermitPath path,
-                PermitMaximum max,
+                SemaphoreLimit max,
                 int permits,
-                Attempt<?> wait,
+                AcquireAttempt<?> wait,
                 Consumer<Boolean> told) {
             this.queues = queues;
             this.path = path;
@@ -372,12 +372,12 @@ final class PermitAttempt extends Attempt<LockLease> implements EntryRequest.Ask
                 queues.maxWatches.add(path.max());
             }
             max.read(changes, session, (code, most) -> {
-                if (code == Code.BAD_ARGUMENTS) {
+                if (code == ResultCode.BAD_ARGUMENTS) {
                     wait.fail(path.max() + " must contain the maximum number of permits as 4 bytes");
-                } else if (code != Code.OK && code != Code.CONNECTION_LOST) {
+                } else if (code != ResultCode.OK && code != ResultCode.CONNECTION_LOST) {
                     wait.fail(code);
                 }
-                int limit = code == Code.OK ? most : -1;
+                int limit = code == ResultCode.OK ? most : -1;
                 ZkRequest<List<String>> leases =
                         ZkRequest.listChildren(path.leases().path(), changes);
                 queues.session().submit(leases, session, listed -> onLooked(limit, listed));
@@ -390,15 +390,15 @@ final class PermitAttempt extends Attempt<LockLease> implements EntryRequest.Ask
             look();
         }
 
-        private void onLooked(int limit, Outcome<List<String>> listed) {
-            boolean again = lookAgain || limit < 0 || listed.code() == Code.CONNECTION_LOST;
+        private void onLooked(int limit, RequestResult<List<String>> listed) {
+            boolean again = lookAgain || limit < 0 || listed.code() == ResultCode.CONNECTION_LOST;
             looking = false;
             lookAgain = false;
             if (wait.isDone()) {
                 end();
             } else if (again) {
                 look();
-            } else if (!listed.ok() && listed.code() != Code.NO_NODE) {
+            } else if (!listed.ok() && listed.code() != ResultCode.NO_NODE) {
                 wait.fail(listed.code());
             } else {
                 int taken = listed.ok() ? PermitPath.count(listed.get()) : 0;

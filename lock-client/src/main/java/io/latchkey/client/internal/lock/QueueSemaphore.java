@@ -4,8 +4,8 @@ import io.latchkey.client.AcquireOptions;
 import io.latchkey.client.DSemaphore;
 import io.latchkey.client.LockLease;
 import io.latchkey.client.ServiceUnavailableException;
-import io.latchkey.client.internal.recipe.Failures;
-import io.latchkey.client.internal.session.Code;
+import io.latchkey.client.internal.recipe.ClientExceptions;
+import io.latchkey.client.internal.session.ResultCode;
 import io.latchkey.client.internal.session.ZkRequest;
 import java.time.Duration;
 import java.util.Optional;
@@ -19,18 +19,18 @@ final class QueueSemaphore implements DSemaphore {
 
     private final LockQueues queues;
     private final PermitPath path;
-    private final PermitMaximum max;
+    private final SemaphoreLimit max;
     private final AttemptRunner<LockLease> tries;
 
     QueueSemaphore(LockQueues queues, PermitPath path, int initialMax) {
         this(
                 queues,
                 path,
-                new PermitMaximum(queues, path, checkMax(initialMax)),
+                new SemaphoreLimit(queues, path, checkMax(initialMax)),
                 new AttemptRunner<>(queues, "semaphore " + path.name(), SingleLease::holdsOf, LockLease::close, false));
     }
 
-    private QueueSemaphore(LockQueues queues, PermitPath path, PermitMaximum max, AttemptRunner<LockLease> tries) {
+    private QueueSemaphore(LockQueues queues, PermitPath path, SemaphoreLimit max, AttemptRunner<LockLease> tries) {
         this.queues = queues;
         this.path = path;
         this.max = max;
@@ -76,7 +76,7 @@ final class QueueSemaphore implements DSemaphore {
     }
 
     /** Checks what is asked for, before anything begins. */
-    private Function<AcquireOptions, Attempt<LockLease>> attempts(int permits, AcquireOptions options) {
+    private Function<AcquireOptions, AcquireAttempt<LockLease>> attempts(int permits, AcquireOptions options) {
         if (permits < 1 || permits > PERMITS_MAX) {
             throw new IllegalArgumentException(
                     "the number of permits must be between 1 and " + PERMITS_MAX + ", but is " + permits);
@@ -100,7 +100,7 @@ final class QueueSemaphore implements DSemaphore {
     private CompletableFuture<Integer> readMax() {
         CompletableFuture<Integer> answer = new CompletableFuture<>();
         queues.core.onLoop(() -> max.read(null, null, (code, most) -> {
-            if (code == Code.OK) {
+            if (code == ResultCode.OK) {
                 answer.complete(most);
             } else {
                 answer.completeExceptionally(cannotRead(code));
@@ -148,7 +148,7 @@ final class QueueSemaphore implements DSemaphore {
         return readMax().thenCompose(most -> {
             CompletableFuture<Integer> answer = new CompletableFuture<>();
             queues.session().submit(ZkRequest.listChildren(path.leases().path(), null), null, listed -> {
-                if (listed.ok() || listed.code() == Code.NO_NODE) {
+                if (listed.ok() || listed.code() == ResultCode.NO_NODE) {
                     answer.complete(most - (listed.ok() ? PermitPath.count(listed.get()) : 0));
                 } else {
                     answer.completeExceptionally(cannotRead(listed.code()));
@@ -158,8 +158,8 @@ final class QueueSemaphore implements DSemaphore {
         });
     }
 
-    private ServiceUnavailableException cannotRead(Code code) {
-        return Failures.noAnswer(queues.core, "cannot read semaphore " + path.name(), code);
+    private ServiceUnavailableException cannotRead(ResultCode code) {
+        return ClientExceptions.noAnswer(queues.core, "cannot read semaphore " + path.name(), code);
     }
 
     @Override

@@ -6,8 +6,8 @@ import io.latchkey.client.LockGuard;
 import io.latchkey.client.LockLease;
 import io.latchkey.client.LossReason;
 import io.latchkey.client.ServiceUnavailableException;
-import io.latchkey.client.internal.session.Code;
-import io.latchkey.client.internal.session.Outcome;
+import io.latchkey.client.internal.session.RequestResult;
+import io.latchkey.client.internal.session.ResultCode;
 import io.latchkey.client.internal.session.Transaction;
 import io.latchkey.client.internal.session.ZkRequest;
 import io.latchkey.protocol.EntryName;
@@ -24,20 +24,20 @@ import org.jspecify.annotations.Nullable;
 
 /** One lease object of a hold. */
 final class SingleLease implements LockLease {
-    private final Hold hold;
+    private final HeldLock hold;
     private final AtomicReference<@Nullable CompletableFuture<Boolean>> released = new AtomicReference<>();
 
-    SingleLease(Hold hold) {
+    SingleLease(HeldLock hold) {
         this.hold = hold;
     }
 
     /** The hold behind a lease that this library made. */
-    static Hold holdOf(LockLease lease) {
+    static HeldLock holdOf(LockLease lease) {
         return ((SingleLease) lease).hold;
     }
 
     /** The same, as a list. */
-    static List<Hold> holdsOf(LockLease lease) {
+    static List<HeldLock> holdsOf(LockLease lease) {
         return List.of(holdOf(lease));
     }
 
@@ -77,7 +77,7 @@ final class SingleLease implements LockLease {
         if (!isValid()) {
             return CompletableFuture.failedStage(hold.notHeld("is no longer held"));
         }
-        return hold.queues.core.callbacks().publish(HoldVerification.of(hold));
+        return hold.queues.core.callbacks().publish(OwnershipVerifier.of(hold));
     }
 
     @Override
@@ -188,14 +188,14 @@ final class SingleLease implements LockLease {
      * sent again, it takes effect only once. Loop only.
      */
     static final class Downgrade {
-        private final Hold writer;
+        private final HeldLock writer;
         private final LockQueues queues;
         private final String readerPath;
         /** Completes on the loop with what the reader holds. */
-        final CompletableFuture<Hold> result = new CompletableFuture<>();
+        final CompletableFuture<HeldLock> result = new CompletableFuture<>();
 
         /** @param writer released already in the eyes of its owner; its entry is still there */
-        Downgrade(Hold writer) {
+        Downgrade(HeldLock writer) {
             this.writer = writer;
             this.queues = writer.queues;
             this.readerPath = readerPath(writer.entryPath());
@@ -222,7 +222,7 @@ final class SingleLease implements LockLease {
             });
         }
 
-        private void onDecided(Outcome<Transaction.MultiReply> outcome) {
+        private void onDecided(RequestResult<Transaction.MultiReply> outcome) {
             Transaction.MultiReply reply = outcome.get();
             switch (reply.code()) {
                 case OK -> granted(reply.created(0).stat().czxid());
@@ -238,27 +238,27 @@ final class SingleLease implements LockLease {
                 } else if (outcome.get().ephemeralOwner() == writer.home.id()) {
                     granted(outcome.get().czxid());
                 } else {
-                    onFailed(Code.NODE_EXISTS, this::look);
+                    onFailed(ResultCode.NODE_EXISTS, this::look);
                 }
             });
         }
 
         private void granted(long czxid) {
             if (!writer.home.alive()) { // closed or expired before the answer came
-                fail(Code.SESSION_EXPIRED);
+                fail(ResultCode.SESSION_EXPIRED);
                 return;
             }
-            Hold reader = new Hold(writer, readerPath, czxid);
+            HeldLock reader = new HeldLock(writer, readerPath, czxid);
             reader.begin(false);
             reader.count();
             result.complete(reader);
         }
 
-        private void onFailed(Code code, Runnable again) {
+        private void onFailed(ResultCode code, Runnable again) {
             queues.core.repeatAfter(code, again, this::fail);
         }
 
-        private void fail(Code code) {
+        private void fail(ResultCode code) {
             String lock = "lock " + writer.token.lock();
             switch (code) {
                 case NO_NODE, SESSION_EXPIRED, CLOSED ->

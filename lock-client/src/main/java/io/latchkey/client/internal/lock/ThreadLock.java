@@ -9,22 +9,22 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.Lock;
 
-/** The {@link Lock} view of a lock, owned by the locking thread. Its state is in the client's {@link ThreadHolds}. */
+/** The {@link Lock} view of a lock, owned by the locking thread. Its state is in the client's {@link ThreadHoldCounts}. */
 final class ThreadLock implements Lock {
     private final DLock source;
     private final boolean readWrite;
     private final boolean asReader;
-    private final ThreadHolds holds;
+    private final ThreadHoldCounts holds;
 
-    ThreadLock(DLock source, EntryKind kind, ThreadHolds holds) {
+    ThreadLock(DLock source, EntryKind kind, ThreadHoldCounts holds) {
         this.source = source;
         this.readWrite = kind != EntryKind.LOCK;
         this.asReader = kind.shared();
         this.holds = holds;
     }
 
-    private ThreadHolds.Key key() {
-        return new ThreadHolds.Key(Thread.currentThread(), source.name(), readWrite);
+    private ThreadHoldCounts.Key key() {
+        return new ThreadHoldCounts.Key(Thread.currentThread(), source.name(), readWrite);
     }
 
     boolean isHeldByCurrentThread() {

@@ -1,8 +1,8 @@
 package io.latchkey.client.internal.lock;
 
-import io.latchkey.client.internal.session.Code;
 import io.latchkey.client.internal.session.NodeStat;
-import io.latchkey.client.internal.session.Outcome;
+import io.latchkey.client.internal.session.RequestResult;
+import io.latchkey.client.internal.session.ResultCode;
 import io.latchkey.client.internal.session.ServerSession;
 import io.latchkey.client.internal.session.WatchEvent;
 import io.latchkey.client.internal.session.Watcher;
@@ -43,15 +43,16 @@ final class ZooKeeperProtocol implements LockAttempt.QueueProtocol {
     }
 
     /** An attempt that does not wait reads the queue first: a held lock then costs one read and no transaction. */
-    private void onFirstLook(Outcome<QueueSnapshot> outcome) {
+    private void onFirstLook(RequestResult<QueueSnapshot> outcome) {
         if (attempt.isDone()) {
             return;
         }
-        if (outcome.code() == Code.NO_NODE || (outcome.ok() && outcome.get().isFree(attempt.kind))) {
+        if (outcome.code() == ResultCode.NO_NODE
+                || (outcome.ok() && outcome.get().isFree(attempt.kind))) {
             enter();
         } else if (outcome.ok()) {
             attempt.withdraw();
-        } else if (outcome.code() != Code.CONNECTION_LOST) {
+        } else if (outcome.code() != ResultCode.CONNECTION_LOST) {
             attempt.fail(outcome.code());
         } else if (attempt.mayTryAgain()) {
             queues.listings.list(path.path(), null, this::onFirstLook);
@@ -75,7 +76,7 @@ final class ZooKeeperProtocol implements LockAttempt.QueueProtocol {
         });
     }
 
-    private void onListedAtOnce(Outcome<QueueSnapshot> outcome) {
+    private void onListedAtOnce(RequestResult<QueueSnapshot> outcome) {
         if (outcome.serverSession() == attempt.home()) {
             onListed(outcome);
         } else {
@@ -83,7 +84,7 @@ final class ZooKeeperProtocol implements LockAttempt.QueueProtocol {
         }
     }
 
-    private void onCreated(Outcome<ZkRequest.Created> outcome) {
+    private void onCreated(RequestResult<ZkRequest.Created> outcome) {
         switch (outcome.code()) {
             case OK -> {
                 ZkRequest.Created created = outcome.get();
@@ -105,7 +106,7 @@ final class ZooKeeperProtocol implements LockAttempt.QueueProtocol {
     void recover() {
         ServerSession session = attempt.home();
         if (session == null || !session.alive()) {
-            attempt.fail(Code.SESSION_EXPIRED);
+            attempt.fail(ResultCode.SESSION_EXPIRED);
             return;
         }
         queues.session().submit(ZkRequest.sync(path.path()), session, outcome -> {});
@@ -119,7 +120,7 @@ final class ZooKeeperProtocol implements LockAttempt.QueueProtocol {
     }
 
     /** Tries again as long as the session lives. To give up before could leave an entry behind. */
-    private void recoverAfter(Code code) {
+    private void recoverAfter(ResultCode code) {
         queues.core.repeatAfter(code, this::recover, attempt::fail);
     }
 
@@ -133,19 +134,19 @@ final class ZooKeeperProtocol implements LockAttempt.QueueProtocol {
             return;
         }
         queues.session().submit(ZkRequest.nodeExists(path.entry(found.name()), null), session, outcome -> {
-            if (outcome.code() == Code.NO_NODE) {
+            if (outcome.code() == ResultCode.NO_NODE) {
                 recover();
             } else if (!outcome.ok()) {
                 recoverAfter(outcome.code());
             } else if (outcome.get().ephemeralOwner() == session.id()) {
                 adopt(found, outcome);
             } else {
-                attempt.fail(Code.SESSION_EXPIRED);
+                attempt.fail(ResultCode.SESSION_EXPIRED);
             }
         });
     }
 
-    private void adopt(EntryName found, Outcome<NodeStat> outcome) {
+    private void adopt(EntryName found, RequestResult<NodeStat> outcome) {
         attempt.entered(found.name(), outcome.get().czxid(), outcome);
         list();
     }
@@ -160,14 +161,14 @@ final class ZooKeeperProtocol implements LockAttempt.QueueProtocol {
         }
     }
 
-    private void onListed(Outcome<QueueSnapshot> outcome) {
+    private void onListed(RequestResult<QueueSnapshot> outcome) {
         String mine = attempt.node();
         if (attempt.isDone() || mine == null) {
             return;
         }
-        if (outcome.code() == Code.CONNECTION_LOST) {
+        if (outcome.code() == ResultCode.CONNECTION_LOST) {
             list();
-        } else if (outcome.code() != Code.OK && outcome.code() != Code.NO_NODE) {
+        } else if (outcome.code() != ResultCode.OK && outcome.code() != ResultCode.NO_NODE) {
             attempt.fail(outcome.code());
         } else if (!outcome.ok() || outcome.get().indexOf(mine) < 0) {
             attempt.failRemoved();
@@ -203,7 +204,7 @@ final class ZooKeeperProtocol implements LockAttempt.QueueProtocol {
         queues.session().submit(ZkRequest.readNode(own, ownWatcher), attempt.home(), outcome -> {
             if (attempt.isDone()) {
                 queues.session().unwatch(own, ownWatcher);
-            } else if (outcome.code() == Code.NO_NODE || outcome.code() == Code.CONNECTION_LOST) {
+            } else if (outcome.code() == ResultCode.NO_NODE || outcome.code() == ResultCode.CONNECTION_LOST) {
                 watchedOwn = null;
                 list();
             } else if (!outcome.ok()) {
@@ -231,7 +232,7 @@ final class ZooKeeperProtocol implements LockAttempt.QueueProtocol {
         queues.session().submit(ZkRequest.readNode(predecessor, watcher), attempt.home(), outcome -> {
             if (attempt.isDone()) {
                 queues.session().unwatch(predecessor, watcher);
-            } else if (outcome.code() == Code.NO_NODE || outcome.code() == Code.CONNECTION_LOST) {
+            } else if (outcome.code() == ResultCode.NO_NODE || outcome.code() == ResultCode.CONNECTION_LOST) {
                 watched = null;
                 list();
             } else if (!outcome.ok()) {

@@ -38,7 +38,7 @@ public final class SelectorNetwork implements Network {
 
     final Selector selector;
     private final Thread thread = new Thread(this::run, "latchkey-client");
-    private final Lookups lookups = new Lookups(this);
+    private final DnsResolver lookups = new DnsResolver(this);
     private final Timers timers = new Timers(MonotonicClock.system());
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
     /** Whether the selector has been woken, or is not asleep: to wake it costs a system call. */
@@ -103,7 +103,7 @@ public final class SelectorNetwork implements Network {
 
     @Override
     public Runnable atExit(Runnable task) {
-        return ExitHook.add(task);
+        return ShutdownHook.add(task);
     }
 
     @Override

@@ -1,6 +1,6 @@
 package io.latchkey.client.internal.net;
 
-import io.latchkey.certificates.HandshakeTrouble;
+import io.latchkey.certificates.TlsHandshakeDiagnostics;
 import io.latchkey.client.internal.net.Network.Connection;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -268,7 +268,7 @@ public final class TlsNetwork implements Network {
         }
 
         private static String words(SSLException e) {
-            return "TLS handshake failed: " + HandshakeTrouble.why(e);
+            return "TLS handshake failed: " + TlsHandshakeDiagnostics.why(e);
         }
 
         @Override

@@ -22,7 +22,7 @@ import java.util.function.Consumer;
 public final class VertxNetwork implements Network {
     private final Vertx vertx;
     private final Context context;
-    private final Lookups lookups = new Lookups(this);
+    private final DnsResolver lookups = new DnsResolver(this);
     private final NetClient client;
     private final Random random = new SecureRandom();
 
@@ -138,7 +138,7 @@ public final class VertxNetwork implements Network {
 
     @Override
     public Runnable atExit(Runnable task) {
-        return ExitHook.add(task);
+        return ShutdownHook.add(task);
     }
 
     @Override

@@ -1,9 +1,9 @@
 package io.latchkey.client.internal.recipe;
 
 import io.latchkey.client.ServiceUnavailableException;
-import io.latchkey.client.internal.session.ClientCore;
-import io.latchkey.client.internal.session.Code;
+import io.latchkey.client.internal.session.ResultCode;
 import io.latchkey.client.internal.session.ServerSession;
+import io.latchkey.client.internal.session.SharedClientState;
 import io.latchkey.client.internal.session.Transaction;
 import io.latchkey.client.internal.session.ZkRequest;
 import java.util.ArrayList;
@@ -21,14 +21,14 @@ public final class NodeRemoval {
     private static final long PAUSE_MILLIS = 50;
     private static final long REFUSED_PAUSE_MILLIS_MAX = 5_000;
 
-    private final ClientCore core;
+    private final SharedClientState core;
     private final String path;
     private final ServerSession home;
     private final CompletableFuture<Boolean> result = new CompletableFuture<>();
     private long refusedPauseMillis = PAUSE_MILLIS;
     private boolean maybeDone;
 
-    private NodeRemoval(ClientCore core, String path, ServerSession home, boolean maybeDone) {
+    private NodeRemoval(SharedClientState core, String path, ServerSession home, boolean maybeDone) {
         this.core = core;
         this.path = path;
         this.home = home;
@@ -41,12 +41,12 @@ public final class NodeRemoval {
      * @return completes on the loop with whether the node was there until now; fails with
      *         {@link ServiceUnavailableException} when it is refused for the first time
      */
-    public static CompletableFuture<Boolean> of(ClientCore core, String path, ServerSession home) {
+    public static CompletableFuture<Boolean> of(SharedClientState core, String path, ServerSession home) {
         return begin(core, path, home, false);
     }
 
     private static CompletableFuture<Boolean> begin(
-            ClientCore core, String path, ServerSession home, boolean maybeDone) {
+            SharedClientState core, String path, ServerSession home, boolean maybeDone) {
         NodeRemoval removal = new NodeRemoval(core, path, home, maybeDone);
         removal.ask();
         return removal.result;
@@ -57,7 +57,7 @@ public final class NodeRemoval {
      *
      * @return as for one, with whether all were there until now; false for none
      */
-    public static CompletableFuture<Boolean> ofAll(ClientCore core, List<String> paths, ServerSession home) {
+    public static CompletableFuture<Boolean> ofAll(SharedClientState core, List<String> paths, ServerSession home) {
         if (paths.size() == 1) {
             return of(core, paths.get(0), home);
         }
@@ -69,17 +69,17 @@ public final class NodeRemoval {
         List<ZkRequest<?>> deletes = new ArrayList<>();
         paths.forEach(path -> deletes.add(ZkRequest.deleteNode(path, -1)));
         core.session().submit(Transaction.multi(deletes), home, outcome -> {
-            if (outcome.ok() && outcome.get().code() == Code.OK) {
+            if (outcome.ok() && outcome.get().code() == ResultCode.OK) {
                 all.complete(true);
             } else {
-                oneByOne(core, paths, home, outcome.code() == Code.CONNECTION_LOST, all);
+                oneByOne(core, paths, home, outcome.code() == ResultCode.CONNECTION_LOST, all);
             }
         });
         return all;
     }
 
     private static void oneByOne(
-            ClientCore core,
+            SharedClientState core,
             List<String> paths,
             ServerSession home,
             boolean maybeDone,
@@ -121,7 +121,7 @@ public final class NodeRemoval {
         }
     }
 
-    private void refused(Code code) {
+    private void refused(ResultCode code) {
         String trouble = "cannot remove " + path + " yet: " + code.asAnswer();
         if (result.completeExceptionally(new ServiceUnavailableException(trouble))) {
             LOG.warn("{}; retrying until the session ends", trouble);

@@ -1,6 +1,6 @@
 package io.latchkey.client.internal.recipe;
 
-import io.latchkey.client.internal.session.Code;
+import io.latchkey.client.internal.session.ResultCode;
 import io.latchkey.client.internal.session.ZkRequest;
 import io.latchkey.client.internal.session.ZkSession;
 import java.util.ArrayList;
@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * parent; the reason is then that of the refusal. Loop only.
  */
 public final class PathCreation {
-    private @Nullable Code refusal;
+    private @Nullable ResultCode refusal;
 
     private PathCreation() {}
 
@@ -32,9 +32,10 @@ public final class PathCreation {
      *
      * @param lasting    nodes that stay
      * @param containers nodes below them, which the servers remove when they are empty
-     * @param done       gets {@link Code#OK} if all are there
+     * @param done       gets {@link ResultCode#OK} if all are there
      */
-    public static void make(ZkSession session, List<String> lasting, List<String> containers, Consumer<Code> done) {
+    public static void make(
+            ZkSession session, List<String> lasting, List<String> containers, Consumer<ResultCode> done) {
         session.makeRoot();
         PathCreation made = new PathCreation();
         lasting.forEach(path -> session.submit(
@@ -44,20 +45,20 @@ public final class PathCreation {
         String last = containers.get(containers.size() - 1);
         containers.forEach(path ->
                 session.submit(ZkRequest.createNode(path, null, ZkRequest.Mode.CONTAINER), null, outcome -> {
-                    Code code = made.next(outcome.code());
+                    ResultCode code = made.next(outcome.code());
                     if (path.equals(last)) {
-                        done.accept(code == Code.NODE_EXISTS ? Code.OK : code);
+                        done.accept(code == ResultCode.NODE_EXISTS ? ResultCode.OK : code);
                     }
                 }));
     }
 
     /** Takes the outcome of the next node; gives that of the path up to there. */
-    private Code next(Code code) {
-        if (code == Code.NO_NODE && refusal != null) {
+    private ResultCode next(ResultCode code) {
+        if (code == ResultCode.NO_NODE && refusal != null) {
             return refusal;
         }
         // a node that exists may be refused too, if the client has no right to make it: those below it tell
-        refusal = code == Code.OK || code == Code.NODE_EXISTS ? null : code;
+        refusal = code == ResultCode.OK || code == ResultCode.NODE_EXISTS ? null : code;
         return code;
     }
 }

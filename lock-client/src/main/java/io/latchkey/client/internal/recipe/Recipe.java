@@ -3,9 +3,9 @@ package io.latchkey.client.internal.recipe;
 import io.latchkey.client.ConnectionState;
 import io.latchkey.client.LatchkeyException;
 import io.latchkey.client.ServiceUnavailableException;
-import io.latchkey.client.internal.session.Code;
 import io.latchkey.client.internal.session.NodeStat;
-import io.latchkey.client.internal.session.Outcome;
+import io.latchkey.client.internal.session.RequestResult;
+import io.latchkey.client.internal.session.ResultCode;
 import io.latchkey.client.internal.session.ServerSession;
 import io.latchkey.client.internal.session.SessionListener;
 import io.latchkey.client.internal.session.Transaction;
@@ -29,12 +29,12 @@ import org.jspecify.annotations.Nullable;
  * <p>Such a node is the member's own child. When the time is up, or nobody waits any more, the recipe goes on until
  * that node is gone, so nothing is left behind. Loop only.
  */
-public abstract class Recipe<T> extends Wait<T> {
+public abstract class Recipe<T> extends PendingOperation<T> {
     /** How long to wait after the deadline for answers to what was sent before. */
     private static final long GRACE_MILLIS = 2_000;
 
     protected final String what;
-    protected final NamedNode at;
+    protected final RecipePath at;
     /** The name of the member's own child. */
     protected final String own;
     /** The session that the own child belongs to; null before the first answer. */
@@ -62,7 +62,7 @@ public abstract class Recipe<T> extends Wait<T> {
     private ZkRequest.@Nullable NodeData node;
     private Map<String, @Nullable NodeStat> children = new HashMap<>();
     private List<String> names = List.of();
-    private Code trouble = Code.OK;
+    private ResultCode trouble = ResultCode.OK;
     private int answers;
 
     /**
@@ -72,7 +72,7 @@ public abstract class Recipe<T> extends Wait<T> {
      * @param sights  the children to look at each time, in this order; the first is the member's own
      * @param nothing the result for who no longer waits
      */
-    protected Recipe(NodeWatches watches, String what, NamedNode at, List<String> sights, T nothing) {
+    protected Recipe(NodeWatches watches, String what, RecipePath at, List<String> sights, T nothing) {
         super(watches.core());
         this.watches = watches;
         this.what = what;
@@ -199,7 +199,7 @@ public abstract class Recipe<T> extends Wait<T> {
     private void look() {
         unwatch();
         children = new HashMap<>();
-        trouble = Code.OK;
+        trouble = ResultCode.OK;
         answers = 1;
         if (lost) { // this server may not know yet what the one before has passed on
             lost = false;
@@ -221,9 +221,9 @@ public abstract class Recipe<T> extends Wait<T> {
     private <R> void ask(ZkRequest<R> request, Consumer<@Nullable R> answer) {
         answers++;
         core.session().submit(request, bound ? home : null, outcome -> {
-            if (outcome.ok() || outcome.code() == Code.NO_NODE) {
+            if (outcome.ok() || outcome.code() == ResultCode.NO_NODE) {
                 answer.accept(outcome.reply());
-            } else if (trouble == Code.OK) {
+            } else if (trouble == ResultCode.OK) {
                 trouble = outcome.code();
             }
             onAnswer();
@@ -234,7 +234,7 @@ public abstract class Recipe<T> extends Wait<T> {
         if (--answers > 0) {
             return;
         }
-        if (trouble == Code.OK) {
+        if (trouble == ResultCode.OK) {
             decide();
         } else {
             core.repeatAfter(trouble, this::look, this::stop);
@@ -283,19 +283,19 @@ public abstract class Recipe<T> extends Wait<T> {
         }
     }
 
-    private void onWritten(Outcome<?> outcome, Code code) {
+    private void onWritten(RequestResult<?> outcome, ResultCode code) {
         if (home == null) {
             home = outcome.serverSession();
         }
-        if (code == Code.NO_NODE && node == null) {
+        if (code == ResultCode.NO_NODE && node == null) {
             at.makeContainer(core.session(), made -> {
-                if (made == Code.OK || made == Code.CONNECTION_LOST) {
+                if (made == ResultCode.OK || made == ResultCode.CONNECTION_LOST) {
                     look();
                 } else {
                     stop(made);
                 }
             });
-        } else if (code == Code.UNAVAILABLE && home == null) { // there is no server to ask
+        } else if (code == ResultCode.UNAVAILABLE && home == null) { // there is no server to ask
             stop(code);
         } else {
             switch (code) {
@@ -382,8 +382,8 @@ public abstract class Recipe<T> extends Wait<T> {
         }
     }
 
-    private void stop(Code code) {
-        stop(Failures.of(core, what, code));
+    private void stop(ResultCode code) {
+        stop(ClientExceptions.of(core, what, code));
     }
 
     private void stop(LatchkeyException why) {

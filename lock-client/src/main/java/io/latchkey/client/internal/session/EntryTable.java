@@ -53,7 +53,8 @@ final class EntryTable {
             session.submit(LockRequest.rejoin(paths), current, outcome -> {
                 if (outcome.ok()) {
                     outcome.get().forEach(this::tell);
-                } else if (outcome.code() != Code.CONNECTION_LOST && outcome.code() != Code.SESSION_EXPIRED) {
+                } else if (outcome.code() != ResultCode.CONNECTION_LOST
+                        && outcome.code() != ResultCode.SESSION_EXPIRED) {
                     LOG.warn(
                             "the server does not report lock changes for session {} ({}); falling back to watches",
                             current,

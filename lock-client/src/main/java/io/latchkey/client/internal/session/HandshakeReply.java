@@ -1,8 +1,8 @@
 package io.latchkey.client.internal.session;
 
-import io.latchkey.protocol.Extension;
 import io.latchkey.protocol.FieldReader;
 import io.latchkey.protocol.FieldWriter;
+import io.latchkey.protocol.ProtocolExtension;
 
 /**
  * The server's answer to a connect request.
@@ -31,8 +31,8 @@ record HandshakeReply(int timeoutMillis, long sessionId, byte[] password, int ex
         if (in.remaining() > 0) {
             in.readBool(); // read-only
         }
-        return in.remaining() >= Extension.BYTES && in.readInt() == Extension.MAGIC
-                ? Math.min(in.readInt(), Extension.VERSION)
+        return in.remaining() >= ProtocolExtension.BYTES && in.readInt() == ProtocolExtension.MAGIC
+                ? Math.min(in.readInt(), ProtocolExtension.VERSION)
                 : 0;
     }
 
@@ -42,7 +42,12 @@ record HandshakeReply(int timeoutMillis, long sessionId, byte[] password, int ex
      * @param sessionId 0 to ask for a new session
      */
     static void writeRequest(
-            FieldWriter out, long lastZxid, int timeoutMillis, long sessionId, byte[] password, ProtocolOffer offer) {
+            FieldWriter out,
+            long lastZxid,
+            int timeoutMillis,
+            long sessionId,
+            byte[] password,
+            RequestedFeatures offer) {
         int frame = out.beginFrame();
         out.writeInt(0);
         out.writeLong(lastZxid);
@@ -50,22 +55,22 @@ record HandshakeReply(int timeoutMillis, long sessionId, byte[] password, int ex
         out.writeLong(sessionId);
         out.writeBuffer(sessionId == 0 ? new byte[PASSWORD_BYTES] : password);
         out.writeBool(false);
-        if (offer != ProtocolOffer.STOCK) {
-            out.writeInt(Extension.MAGIC);
-            out.writeInt(Extension.VERSION);
-            out.writeInt(offer == ProtocolOffer.LEADER ? Extension.SEEKS_LEADER : 0);
+        if (offer != RequestedFeatures.STOCK) {
+            out.writeInt(ProtocolExtension.MAGIC);
+            out.writeInt(ProtocolExtension.VERSION);
+            out.writeInt(offer == RequestedFeatures.LEADER ? ProtocolExtension.SEEKS_LEADER : 0);
         }
         out.endFrame(frame);
     }
 
     /** The server sends us to the one that leads, and has left the session as it was. */
     boolean leaderElsewhere() {
-        return (flags & Extension.LEADER_ELSEWHERE) != 0;
+        return (flags & ProtocolExtension.LEADER_ELSEWHERE) != 0;
     }
 
     /** The server does not have all that we have seen, and has left the session as it was. */
     boolean behind() {
-        return (flags & Extension.BEHIND) != 0;
+        return (flags & ProtocolExtension.BEHIND) != 0;
     }
 
     boolean refused() {

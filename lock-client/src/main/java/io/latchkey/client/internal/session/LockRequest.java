@@ -37,7 +37,7 @@ public final class LockRequest {
      * Takes an entry in each queue or in none. The answer has one for each entry; from then on the server tells what
      * becomes of them.
      *
-     * @param onlyIfFree fail with {@link Code#NOT_EMPTY} unless all are granted at once
+     * @param onlyIfFree fail with {@link ResultCode#NOT_EMPTY} unless all are granted at once
      * @param retried    whether the same may have been asked for before in this session
      */
     public static ZkRequest<List<EntryStatus>> acquire(List<NewEntry> wanted, boolean onlyIfFree, boolean retried) {
@@ -64,7 +64,7 @@ public final class LockRequest {
      * @param entry      in the queue, if need be
      * @param permits    how many
      * @param initialMax how many there are if nobody has set the maximum
-     * @param onlyIfFree fail with {@link Code#NOT_EMPTY} instead of taking an entry
+     * @param onlyIfFree fail with {@link ResultCode#NOT_EMPTY} instead of taking an entry
      * @param retried    whether the same may have been asked for before in this session
      */
     public static ZkRequest<List<EntryStatus>> takePermits(

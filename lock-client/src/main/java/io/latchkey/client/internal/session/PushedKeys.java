@@ -1,8 +1,8 @@
 package io.latchkey.client.internal.session;
 
-import io.latchkey.protocol.Extension;
 import io.latchkey.protocol.FieldReader;
 import io.latchkey.protocol.MalformedFrameException;
+import io.latchkey.protocol.ProtocolExtension;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -42,9 +42,9 @@ public record PushedKeys(int id, boolean first, boolean replaced, boolean last, 
         }
         return new PushedKeys(
                 id,
-                (flags & Extension.FIRST) != 0,
-                (flags & Extension.REPLACED) != 0,
-                (flags & Extension.LAST) != 0,
+                (flags & ProtocolExtension.FIRST) != 0,
+                (flags & ProtocolExtension.REPLACED) != 0,
+                (flags & ProtocolExtension.LAST) != 0,
                 zxid,
                 keys);
     }

@@ -10,9 +10,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param servers        where to connect
  * @param timeoutMillis  the session timeout to ask for; the server may grant another
- * @param requestMillis  how long a request may wait for a connection before it fails with {@link Code#UNAVAILABLE}
+ * @param requestMillis  how long a request may wait for a connection before it fails with {@link ResultCode#UNAVAILABLE}
  * @param offer           what to ask servers for
- * @param queuedMax      how many requests may wait or be in flight at once; more fail with {@link Code#UNAVAILABLE}
+ * @param queuedMax      how many requests may wait or be in flight at once; more fail with {@link ResultCode#UNAVAILABLE}
  * @param tls            what encrypts the connections; null for clear text
  * @param signIn         sent first on each connection; null for none
  */
@@ -20,7 +20,7 @@ public record SessionConfig(
         ConnectString servers,
         int timeoutMillis,
         long requestMillis,
-        ProtocolOffer offer,
+        RequestedFeatures offer,
         int queuedMax,
         @Nullable SSLContext tls,
         @Nullable SignIn signIn) {}

@@ -33,16 +33,16 @@ public final class Transaction {
 
     /**
      * How one part ended. If it was done, its answer comes next in the frame. If another part could not be done, the
-     * parts before that one say {@link Code#OK} all the same, but have no answer, and the parts behind it say that they
+     * parts before that one say {@link ResultCode#OK} all the same, but have no answer, and the parts behind it say that they
      * were not the reason.
      *
      * @return null for one that was done
      */
-    private static @Nullable Code readTrouble(FieldReader in) {
+    private static @Nullable ResultCode readTrouble(FieldReader in) {
         int opcode = in.readInt();
         in.readBool();
         in.readInt(); // the error once more
-        return opcode == -1 ? Code.of(in.readInt()) : null;
+        return opcode == -1 ? ResultCode.of(in.readInt()) : null;
     }
 
     /**
@@ -52,7 +52,7 @@ public final class Transaction {
      * @param faulty  which part that is, from 0; -1 if all are done
      * @param replies of the parts; empty unless all are done
      */
-    public record MultiReply(Code code, int faulty, List<Object> replies) {
+    public record MultiReply(ResultCode code, int faulty, List<Object> replies) {
         /** The answer to a {@link ZkRequest#createNode}. */
         public Created created(int part) {
             return (Created) replies.get(part);
@@ -64,17 +64,17 @@ public final class Transaction {
         return ZkRequest.ordered(OpCode.MULTI, body(parts), (in, chroot) -> {
             List<Object> replies = new ArrayList<>(parts.size());
             for (int i = 0; i < parts.size(); i++) {
-                Code trouble = readTrouble(in);
+                ResultCode trouble = readTrouble(in);
                 if (trouble == null) {
                     replies.add(parts.get(i).read(in, chroot));
-                } else if (trouble != Code.OK) {
+                } else if (trouble != ResultCode.OK) {
                     return new MultiReply(trouble, i, List.of());
                 }
             }
             if (replies.size() != parts.size()) {
                 throw new MalformedFrameException("a failed transaction has no error code");
             }
-            return new MultiReply(Code.OK, -1, replies);
+            return new MultiReply(ResultCode.OK, -1, replies);
         });
     }
 
@@ -84,12 +84,14 @@ public final class Transaction {
     /**
      * How a guarded write ended.
      *
-     * @param code   {@link Code#UNGUARDED} if the node of a guard that accepts any version is gone
+     * @param code   {@link ResultCode#UNGUARDED} if the node of a guard that accepts any version is gone
      * @param failed the guard that was not fulfilled; null if all were
-     * @param reply  the answer to the write; null unless the code is {@link Code#OK}
+     * @param reply  the answer to the write; null unless the code is {@link ResultCode#OK}
      */
     public record GuardedReply<W>(
-            Code code, @Nullable Guard failed, @Nullable W reply) {}
+            ResultCode code,
+            @Nullable Guard failed,
+            @Nullable W reply) {}
 
     /** A write that is done only if some nodes exist. */
     public static <W> ZkRequest<GuardedReply<W>> guarded(List<Guard> guards, ZkRequest<W> write) {
@@ -99,14 +101,14 @@ public final class Transaction {
         ZkRequest<MultiReply> all = multi(parts);
         return ZkRequest.ordered(all.op(), all::write, (in, chroot) -> {
             MultiReply reply = all.read(in, chroot);
-            if (reply.code() == Code.OK) {
+            if (reply.code() == ResultCode.OK) {
                 @SuppressWarnings("unchecked") // the last part's answer is the write's
                 W done = (W) reply.replies().get(guards.size());
-                return new GuardedReply<>(Code.OK, null, done);
+                return new GuardedReply<>(ResultCode.OK, null, done);
             }
             Guard failed = reply.faulty() < guards.size() ? guards.get(reply.faulty()) : null;
-            boolean gone = failed != null && failed.version() < 0 && reply.code() == Code.NO_NODE;
-            return new GuardedReply<>(gone ? Code.UNGUARDED : reply.code(), failed, null);
+            boolean gone = failed != null && failed.version() < 0 && reply.code() == ResultCode.NO_NODE;
+            return new GuardedReply<>(gone ? ResultCode.UNGUARDED : reply.code(), failed, null);
         });
     }
 
@@ -114,11 +116,13 @@ public final class Transaction {
      * A key with its history.
      *
      * @param code    of reading the key
-     * @param key     null unless the code is {@link Code#OK}
+     * @param key     null unless the code is {@link ResultCode#OK}
      * @param history null if there is none
      */
     public record KeyReply(
-            Code code, @Nullable NodeData key, @Nullable NodeStat history) {}
+            ResultCode code,
+            @Nullable NodeData key,
+            @Nullable NodeStat history) {}
 
     /**
      * Reads a configuration key and the node that counts its versions, both as of one moment. Every ZooKeeper of today
@@ -128,10 +132,11 @@ public final class Transaction {
         ZkRequest<NodeData> key = ZkRequest.readNode(path, null);
         ZkRequest<NodeData> counted = ZkRequest.readNode(history, null);
         return ZkRequest.unordered(OpCode.MULTI_READ, body(List.of(key, counted)), (in, chroot) -> {
-                    Code trouble = readTrouble(in);
+                    ResultCode trouble = readTrouble(in);
                     NodeData value = trouble == null ? key.read(in, chroot) : null;
                     NodeData past = readTrouble(in) == null ? counted.read(in, chroot) : null;
-                    return new KeyReply(trouble == null ? Code.OK : trouble, value, past == null ? null : past.stat());
+                    return new KeyReply(
+                            trouble == null ? ResultCode.OK : trouble, value, past == null ? null : past.stat());
                 })
                 .since(1);
     }

@@ -1,9 +1,9 @@
 package io.latchkey.client.internal.session;
 
-import io.latchkey.protocol.Extension;
 import io.latchkey.protocol.FieldReader;
 import io.latchkey.protocol.FieldWriter;
 import io.latchkey.protocol.OpCode;
+import io.latchkey.protocol.ProtocolExtension;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -38,7 +38,7 @@ public final class ZkRequest<R> {
 
     /** Remembers the watch that the server set while answering, if it did. */
     interface Watching {
-        void in(SessionWatches watches, Code code);
+        void in(SessionWatches watches, ResultCode code);
     }
 
     private ZkRequest(
@@ -87,7 +87,7 @@ public final class ZkRequest<R> {
         return answer.read(in, chroot);
     }
 
-    void watchIn(SessionWatches watches, Code code) {
+    void watchIn(SessionWatches watches, ResultCode code) {
         if (watching != null) {
             watching.in(watches, code);
         }
@@ -169,7 +169,7 @@ public final class ZkRequest<R> {
             out.writeInt(write.op.type());
             write.write(out, chroot);
         };
-        return ordered(OpCode.NOTED, body, write.answer).since(Extension.NOTED);
+        return ordered(OpCode.NOTED, body, write.answer).since(ProtocolExtension.NOTED);
     }
 
     // ---- reads; with a watcher, the server leaves a one-shot watch
@@ -184,9 +184,9 @@ public final class ZkRequest<R> {
                         watcher == null
                                 ? null
                                 : (watches, code) -> {
-                                    if (code == Code.OK) {
+                                    if (code == ResultCode.OK) {
                                         watches.addData(path, watcher);
-                                    } else if (code == Code.NO_NODE) {
+                                    } else if (code == ResultCode.NO_NODE) {
                                         watches.addExist(path, watcher);
                                     }
                                 });
@@ -203,7 +203,7 @@ public final class ZkRequest<R> {
                         watcher == null
                                 ? null
                                 : (watches, code) -> {
-                                    if (code == Code.OK) {
+                                    if (code == ResultCode.OK) {
                                         watches.addData(path, watcher);
                                     }
                                 });
@@ -220,7 +220,7 @@ public final class ZkRequest<R> {
                         watcher == null
                                 ? null
                                 : (watches, code) -> {
-                                    if (code == Code.OK) {
+                                    if (code == ResultCode.OK) {
                                         watches.addChildren(path, watcher);
                                     }
                                 });
@@ -249,7 +249,7 @@ public final class ZkRequest<R> {
     public static ZkRequest<Boolean> watchTree(String path, Watcher watcher) {
         return unordered(OpCode.ADD_WATCH, withNumber(path, PERSISTENT_RECURSIVE), DONE)
                 .watching((watches, code) -> {
-                    if (code == Code.OK) {
+                    if (code == ResultCode.OK) {
                         watches.addTree(path, watcher);
                     }
                 });

@@ -3,13 +3,13 @@ package io.latchkey.client.internal.session;
 import io.latchkey.client.ConnectionState;
 import io.latchkey.client.internal.net.Network.Connection;
 import io.latchkey.client.internal.net.TlsNetwork;
-import io.latchkey.client.internal.session.Link.PendingRequest;
 import io.latchkey.client.internal.session.LockRequest.EntryStatus;
 import io.latchkey.client.internal.session.PushedKeys.PushTable;
+import io.latchkey.client.internal.session.ServerConnection.PendingRequest;
 import io.latchkey.client.session.Loop;
 import io.latchkey.client.session.MonotonicClock;
 import io.latchkey.client.session.NetworkLoop;
-import io.latchkey.protocol.Extension;
+import io.latchkey.protocol.ProtocolExtension;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -63,7 +63,7 @@ public final class ZkSession {
     private volatile @Nullable ServerSession serverSession;
     private volatile String lastTrouble = "no server has responded yet";
     private @Nullable ServerSession sessionToClose;
-    private @Nullable Link link;
+    private @Nullable ServerConnection link;
     /** When {@link #checkTimeouts} ran last: as it runs often, a long gap shows that the process stood still. */
     private long lookedNanos;
     /** Sign-ins that were refused since the last good connection. */
@@ -71,8 +71,8 @@ public final class ZkSession {
 
     private Runnable whenRefused = () -> {};
 
-    private Link.Seen seen = Link.Seen.NOTHING;
-    private final LostHistory lostHistory;
+    private ServerConnection.Seen seen = ServerConnection.Seen.NOTHING;
+    private final DataLossDetector lostHistory;
 
     private Loop.@Nullable Timer housekeeping;
     private @Nullable Runnable whenClosed;
@@ -84,7 +84,7 @@ public final class ZkSession {
         this.clock = clock;
         this.lookedNanos = clock.nanos();
         this.chroot = new Chroot(config.servers().chroot());
-        this.lostHistory = new LostHistory(config.timeoutMillis() * 1_000_000L);
+        this.lostHistory = new DataLossDetector(config.timeoutMillis() * 1_000_000L);
         this.queue = new RequestQueue(config.requestMillis() * 1_000_000L, clock.nanos());
         // two servers can be tried within the margin that is left when a silent one is given up
         this.dialer = new Dialer(
@@ -156,17 +156,17 @@ public final class ZkSession {
 
     /**
      * Whether to try one of Latchkey's own requests: if the server has agreed on them, or if there is no connection
-     * just now. If the next server doesn't know them, the request fails with {@link Code#UNIMPLEMENTED} without being
+     * just now. If the next server doesn't know them, the request fails with {@link ResultCode#UNIMPLEMENTED} without being
      * sent.
      */
     public boolean mayBeExtended() {
-        return config.offer() != ProtocolOffer.STOCK
+        return config.offer() != RequestedFeatures.STOCK
                 && (state != ConnectionState.CONNECTED || link == null || link.extension() > 0);
     }
 
     /** Whether the present server pushes keys to who follows them. */
     public boolean isPushedTo() {
-        return link != null && link.extension() >= Extension.PUSHED;
+        return link != null && link.extension() >= ProtocolExtension.PUSHED;
     }
 
     /** Who gets what is pushed. */
@@ -191,18 +191,18 @@ public final class ZkSession {
      * Sends a request, behind all requests submitted before.
      *
      * @param scope    the session it belongs to: it waits for a connection as long as that session lives and fails with
-     *                 {@link Code#SESSION_EXPIRED} with it. Null for any session: it waits for a connection at most the
+     *                 {@link ResultCode#SESSION_EXPIRED} with it. Null for any session: it waits for a connection at most the
      * request time.
      * @param callback is called exactly once, on the loop, possibly before this returns
      */
-    public <R> void submit(ZkRequest<R> request, @Nullable ServerSession scope, Consumer<Outcome<R>> callback) {
+    public <R> void submit(ZkRequest<R> request, @Nullable ServerSession scope, Consumer<RequestResult<R>> callback) {
         PendingRequest<R> pending = new PendingRequest<>(request, scope, clock.nanos(), callback);
         if (state == ConnectionState.CLOSED) {
-            pending.failed(Code.CLOSED);
+            pending.failed(ResultCode.CLOSED);
         } else if (scope != null && scope != serverSession) {
-            pending.failed(Code.SESSION_EXPIRED);
+            pending.failed(ResultCode.SESSION_EXPIRED);
         } else if (queue.size() + (link == null ? 0 : link.inFlightCount()) >= config.queuedMax()) {
-            pending.failed(Code.UNAVAILABLE);
+            pending.failed(ResultCode.UNAVAILABLE);
         } else {
             queue.add(pending);
             sendQueued();
@@ -216,7 +216,7 @@ public final class ZkSession {
     public void makeRoot() {
         for (String level : chroot.levels()) {
             submit(ZkRequest.createRoot(level), null, outcome -> {
-                if (outcome.code() == Code.NO_AUTH) {
+                if (outcome.code() == ResultCode.NO_AUTH) {
                     LOG.warn(
                             "path {} of the connect string does not exist, and this client is not allowed to"
                                     + " create it",
@@ -237,9 +237,9 @@ public final class ZkSession {
         }
     }
 
-    private void send(Link on, PendingRequest<?> pending) {
+    private void send(ServerConnection on, PendingRequest<?> pending) {
         if (pending.request.extension > on.extension()) {
-            pending.failed(Code.UNIMPLEMENTED);
+            pending.failed(ResultCode.UNIMPLEMENTED);
         } else {
             on.send(pending, serverSession);
         }
@@ -259,7 +259,7 @@ public final class ZkSession {
         List<PendingRequest<?>> rest = queue.takeAll();
         boolean polite = state == ConnectionState.CONNECTED && link != null;
         become(ConnectionState.CLOSED, last);
-        rest.forEach(pending -> pending.failed(Code.CLOSED));
+        rest.forEach(pending -> pending.failed(ResultCode.CLOSED));
         whenClosed = closed;
         if (polite && link != null) {
             link.sendClose();
@@ -276,7 +276,9 @@ public final class ZkSession {
         }
         whenClosed = null;
         // what was sent may have happened, but nothing of the session outlives it
-        discardLink().forEach(pending -> pending.failed(pending.scope == null ? Code.CONNECTION_LOST : Code.CLOSED));
+        discardLink()
+                .forEach(pending ->
+                        pending.failed(pending.scope == null ? ResultCode.CONNECTION_LOST : ResultCode.CLOSED));
         watches.clear();
         entries.clear();
         dialer.stop();
@@ -301,7 +303,7 @@ public final class ZkSession {
     }
 
     private void onConnected(Connection connection) {
-        Link opened = new Link(loop, clock, connection, chroot, watches, new Events());
+        ServerConnection opened = new ServerConnection(loop, clock, connection, chroot, watches, new Events());
         link = opened;
         ServerSession wanted = sessionToClose != null ? sessionToClose : serverSession;
         if (wanted == null) {
@@ -315,15 +317,15 @@ public final class ZkSession {
     /**
      * Looks for the leader only if there is time: a session that may end soon goes to the first server that takes it.
      */
-    private ProtocolOffer wishFor(@Nullable ServerSession wanted) {
-        if (config.offer() != ProtocolOffer.LEADER) {
+    private RequestedFeatures wishFor(@Nullable ServerSession wanted) {
+        if (config.offer() != RequestedFeatures.LEADER) {
             return config.offer();
         }
         boolean hasTime = wanted == null || wanted.remainingNanos() > wanted.timeoutMillis() * 1_000_000L / 2;
-        return hasTime && dialer.mayChoose() ? ProtocolOffer.LEADER : ProtocolOffer.EXTENDED;
+        return hasTime && dialer.mayChoose() ? RequestedFeatures.LEADER : RequestedFeatures.EXTENDED;
     }
 
-    private void onHandshake(Link link, HandshakeReply reply) {
+    private void onHandshake(ServerConnection link, HandshakeReply reply) {
         if (reply.leaderElsewhere()) {
             dialer.sentAway();
             broken("reconnecting to the leader");
@@ -362,7 +364,7 @@ public final class ZkSession {
      * say so again and again for as long as a session lasts, the changes are lost for good. Then the client starts
      * over, since it could never connect otherwise.
      */
-    private void onBehind(Link link) {
+    private void onBehind(ServerConnection link) {
         lostHistory.serverIsBehind(clock.nanos());
         if (serverSession == null && lostHistory.isCertain()) {
             LOG.error(
@@ -376,7 +378,7 @@ public final class ZkSession {
             if (!none.isEmpty()) {
                 throw new IllegalStateException("requests were sent before the session was open");
             }
-            seen = Link.Seen.NOTHING;
+            seen = ServerConnection.Seen.NOTHING;
             dial();
         } else {
             broken("the server lags behind the changes that this client has seen");
@@ -384,7 +386,7 @@ public final class ZkSession {
     }
 
     /** Closes, on the server, a session that is over for this client. */
-    private void closeOldSession(Link link, HandshakeReply reply) {
+    private void closeOldSession(ServerConnection link, HandshakeReply reply) {
         if (reply.refused()) {
             sessionToClose = null;
             broken("the previous session has been closed");
@@ -397,7 +399,7 @@ public final class ZkSession {
      * The connection counts only when the server has accepted the sign-in. A server that refuses it is left, like one
      * that does not answer.
      */
-    private void signIn(Link link, ServerSession current) {
+    private void signIn(ServerConnection link, ServerSession current) {
         if (config.signIn() == null) {
             attached(link, current);
         } else {
@@ -405,7 +407,7 @@ public final class ZkSession {
         }
     }
 
-    private void attached(Link link, ServerSession current) {
+    private void attached(ServerConnection link, ServerSession current) {
         dialer.succeeded();
         refusals = 0;
         LOG.info("session {} established on {}, timeout {} ms", current, link.server(), current.timeoutMillis());
@@ -422,19 +424,19 @@ public final class ZkSession {
 
     // ---- losing
 
-    private final class Events implements Link.Listener {
+    private final class Events implements ServerConnection.Listener {
         @Override
-        public void onHandshake(Link from, HandshakeReply reply) {
+        public void onHandshake(ServerConnection from, HandshakeReply reply) {
             ZkSession.this.onHandshake(from, reply);
         }
 
         @Override
-        public void onAnswered(Link from) {
+        public void onAnswered(ServerConnection from) {
             checkAlive();
         }
 
         @Override
-        public void onAcknowledged(Link from, long sentNanos) {
+        public void onAcknowledged(ServerConnection from, long sentNanos) {
             ServerSession current = serverSession;
             if (current != null && checkAlive()) {
                 current.acknowledged(sentNanos);
@@ -442,7 +444,7 @@ public final class ZkSession {
         }
 
         @Override
-        public void onRoom(Link from) {
+        public void onRoom(ServerConnection from) {
             sendQueued();
         }
 
@@ -464,7 +466,7 @@ public final class ZkSession {
         }
 
         @Override
-        public void onSignedIn(Link from, boolean known) {
+        public void onSignedIn(ServerConnection from, boolean known) {
             ServerSession current = serverSession;
             if (known && current != null && checkAlive()) {
                 attached(from, current);
@@ -474,7 +476,7 @@ public final class ZkSession {
         }
 
         @Override
-        public void onBroken(Link from, String why) {
+        public void onBroken(ServerConnection from, String why) {
             broken(why);
         }
     }
@@ -483,7 +485,7 @@ public final class ZkSession {
      * A server refuses the sign-in. From the second refusal on, requests that wait for a connection fail at once: to
      * wait longer would change nothing.
      */
-    private void refused(Link by) {
+    private void refused(ServerConnection by) {
         if (++refusals == 1) {
             LOG.error("{} rejected {}: {}", by.server(), config.signIn(), REFUSED);
         }
@@ -503,7 +505,7 @@ public final class ZkSession {
         }
         LOG.debug("connection lost: {}", lastTrouble);
         List<PendingRequest<?>> lost = discardLink();
-        if (why.equals(Link.SESSION_CLOSED)) {
+        if (why.equals(ServerConnection.SESSION_CLOSED)) {
             sessionToClose = null;
         }
         ServerSession current = serverSession;
@@ -513,14 +515,14 @@ public final class ZkSession {
         }
         // what was sent is repeated before what was not sent yet
         List<PendingRequest<?>> unsent = queue.takeAll();
-        lost.forEach(pending -> pending.failed(Code.CONNECTION_LOST));
+        lost.forEach(pending -> pending.failed(ResultCode.CONNECTION_LOST));
         if (state == ConnectionState.CLOSED) { // one of those callbacks has closed the client
-            unsent.forEach(pending -> pending.failed(Code.CLOSED));
+            unsent.forEach(pending -> pending.failed(ResultCode.CLOSED));
         } else {
             queue.addAll(unsent);
         }
         if (refused) {
-            queue.takeOfNoSession().forEach(pending -> pending.failed(Code.UNAVAILABLE));
+            queue.takeOfNoSession().forEach(pending -> pending.failed(ResultCode.UNAVAILABLE));
         }
         dial();
     }
@@ -551,7 +553,7 @@ public final class ZkSession {
         entries.clear();
         become(ConnectionState.EXPIRED, ended);
         for (PendingRequest<?> pending : lost) {
-            pending.failed(pending.scope == null ? Code.CONNECTION_LOST : Code.SESSION_EXPIRED);
+            pending.failed(pending.scope == null ? ResultCode.CONNECTION_LOST : ResultCode.SESSION_EXPIRED);
         }
         if (state == ConnectionState.EXPIRED) {
             become(ConnectionState.CONNECTING, null);
@@ -559,7 +561,7 @@ public final class ZkSession {
     }
 
     private List<PendingRequest<?>> discardLink() {
-        Link old = link;
+        ServerConnection old = link;
         link = null;
         if (old == null) {
             return List.of();
@@ -585,7 +587,7 @@ public final class ZkSession {
         lookedNanos = now;
         ServerSession current = serverSession;
         long partNanos = (current == null ? config.timeoutMillis() : current.timeoutMillis()) * 1_000_000L / PARTS;
-        Link open = link;
+        ServerConnection open = link;
         if (open != null && open.silentNanos(now) > partNanos) {
             broken("no response for " + open.silentNanos(now) / 1_000_000 + " ms");
         } else if (open != null && state == ConnectionState.CONNECTED && open.idleNanos(now) > partNanos) {
@@ -594,7 +596,7 @@ public final class ZkSession {
         if (state == ConnectionState.CONNECTED) {
             queue.connected(now);
         } else {
-            queue.takeOverdue(now).forEach(pending -> pending.failed(Code.UNAVAILABLE));
+            queue.takeOverdue(now).forEach(pending -> pending.failed(ResultCode.UNAVAILABLE));
         }
     }
 }

@@ -1,9 +1,9 @@
 package io.latchkey.client.internal.watch;
 
 import io.latchkey.client.ConnectionState;
-import io.latchkey.client.internal.session.ClientCore;
-import io.latchkey.client.internal.session.Code;
-import io.latchkey.client.internal.session.Outcome;
+import io.latchkey.client.internal.session.RequestResult;
+import io.latchkey.client.internal.session.ResultCode;
+import io.latchkey.client.internal.session.SharedClientState;
 import io.latchkey.client.internal.session.Watcher;
 import io.latchkey.client.internal.session.ZkRequest;
 import java.util.ArrayList;
@@ -17,11 +17,11 @@ import java.util.function.Consumer;
  * is removed from the server with the last listener. Nothing else may watch the same nodes. Loop only.
  */
 public final class NodeWatches {
-    private final ClientCore core;
+    private final SharedClientState core;
     private final Map<String, NodeWatch> watches = new HashMap<>();
 
     /** Makes it. Any thread. */
-    public NodeWatches(ClientCore core) {
+    public NodeWatches(SharedClientState core) {
         this.core = core;
         core.onLoop(() -> core.session().addListener((state, serverSession) -> {
             if (state == ConnectionState.CONNECTED || state == ConnectionState.CLOSED) {
@@ -31,7 +31,7 @@ public final class NodeWatches {
     }
 
     /** Whose watches these are. */
-    public ClientCore core() {
+    public SharedClientState core() {
         return core;
     }
 
@@ -60,7 +60,7 @@ public final class NodeWatches {
     private static final class NodeWatch {
         private static final long AGAIN_MILLIS = 100;
 
-        private final ClientCore core;
+        private final SharedClientState core;
         private final String path;
         private final NodeWatches all;
         private final List<Consumer<NodeState>> listeners = new ArrayList<>(1);
@@ -70,7 +70,7 @@ public final class NodeWatches {
 
         private int underWay;
 
-        NodeWatch(ClientCore core, String path, NodeWatches all) {
+        NodeWatch(SharedClientState core, String path, NodeWatches all) {
             this.core = core;
             this.path = path;
             this.all = all;
@@ -94,7 +94,7 @@ public final class NodeWatches {
             if (listeners.isEmpty()) {
                 return;
             } else if (state == ConnectionState.CLOSED) {
-                tell(new NodeState(Code.CLOSED, null));
+                tell(new NodeState(ResultCode.CLOSED, null));
                 return;
             } else if (state != ConnectionState.CONNECTED) {
                 return;
@@ -116,7 +116,7 @@ public final class NodeWatches {
             });
         }
 
-        private void onRead(Outcome<ZkRequest.NodeData> outcome) {
+        private void onRead(RequestResult<ZkRequest.NodeData> outcome) {
             switch (outcome.code()) {
                 case OK, NO_NODE, NO_AUTH, CLOSED -> tell(new NodeState(outcome.code(), outcome.reply()));
                 case CONNECTION_LOST, SESSION_EXPIRED -> {

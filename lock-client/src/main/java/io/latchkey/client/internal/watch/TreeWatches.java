@@ -1,9 +1,9 @@
 package io.latchkey.client.internal.watch;
 
 import io.latchkey.client.ConnectionState;
-import io.latchkey.client.internal.session.ClientCore;
-import io.latchkey.client.internal.session.Code;
+import io.latchkey.client.internal.session.ResultCode;
 import io.latchkey.client.internal.session.ServerSession;
+import io.latchkey.client.internal.session.SharedClientState;
 import io.latchkey.client.internal.session.WatchEvent;
 import io.latchkey.client.internal.session.Watcher;
 import io.latchkey.client.internal.session.ZkRequest;
@@ -23,11 +23,11 @@ import org.slf4j.LoggerFactory;
 public final class TreeWatches {
     private static final Logger LOG = LoggerFactory.getLogger(TreeWatches.class);
 
-    private final ClientCore core;
+    private final SharedClientState core;
     private final Map<String, Tree> trees = new HashMap<>();
 
     /** Makes it. Any thread. */
-    public TreeWatches(ClientCore core) {
+    public TreeWatches(SharedClientState core) {
         this.core = core;
         core.onLoop(() -> core.session().addListener((state, serverSession) -> {
             if (state == ConnectionState.CONNECTED && serverSession != null) {
@@ -90,7 +90,9 @@ public final class TreeWatches {
                 if (!outcome.ok() && watchedIn == serverSession) {
                     watchedIn = null; // the next connection sets it again
                 }
-                if (!outcome.ok() && outcome.code() != Code.CONNECTION_LOST && outcome.code() != Code.CLOSED) {
+                if (!outcome.ok()
+                        && outcome.code() != ResultCode.CONNECTION_LOST
+                        && outcome.code() != ResultCode.CLOSED) {
                     LOG.warn("cannot watch {}: {}", path, outcome.code());
                 }
                 retireIfDone();

@@ -46,9 +46,10 @@ class RecordBinderTest {
 
     record Unknown(Thread thread) {}
 
-    private static <T> T bind(Class<T> type, Map<String, String> keys) throws UnfitValueException {
-        TextTree tree = new TextTree("pool");
-        keys.forEach((key, text) -> tree.at(TextTree.levels(key), "pool." + key).set(text));
+    private static <T> T bind(Class<T> type, Map<String, String> keys) throws ValueConversionException {
+        PropertyTree tree = new PropertyTree("pool");
+        keys.forEach(
+                (key, text) -> tree.at(PropertyTree.levels(key), "pool." + key).set(text));
         return type.cast(RecordBinder.bind(type, tree, "pool"));
     }
 
@@ -105,7 +106,7 @@ class RecordBinderTest {
         }
         assertThat(bind(Pool.class, Map.of("max.size", "30")).maxSize()).isEqualTo(20);
         assertThatThrownBy(() -> bind(Pool.class, Map.of("max-size", "30", "maxSize", "40")))
-                .isInstanceOf(UnfitValueException.class)
+                .isInstanceOf(ValueConversionException.class)
                 .hasMessageContaining("conflicts with pool.max");
     }
 

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class BacklogTest {
     private final Deque<Runnable> tasks = new ArrayDeque<>();
     private final List<ConfigChange> heard = new ArrayList<>();
-    private final Listener.Backlog backlog = new Listener.Backlog(tasks::add, heard::add);
+    private final ListenerDispatcher.Backlog backlog = new ListenerDispatcher.Backlog(tasks::add, heard::add);
 
     private static ConfigChange change(String key, int version) {
         return new ConfigChange(key, version == 0 ? null : "v" + (version - 1), "v" + version, version, version);
@@ -28,13 +28,13 @@ class BacklogTest {
 
     @Test
     void a_listener_that_keeps_up_hears_every_change_in_order() {
-        for (int i = 0; i < Listener.Backlog.APART_MAX; i++) {
+        for (int i = 0; i < ListenerDispatcher.Backlog.APART_MAX; i++) {
             backlog.add(change("a", i));
         }
         run();
-        backlog.add(change("a", Listener.Backlog.APART_MAX));
+        backlog.add(change("a", ListenerDispatcher.Backlog.APART_MAX));
         run();
-        assertThat(heard).hasSize(Listener.Backlog.APART_MAX + 1);
+        assertThat(heard).hasSize(ListenerDispatcher.Backlog.APART_MAX + 1);
         assertThat(heard).extracting(ConfigChange::version).isSorted();
     }
 
@@ -45,7 +45,7 @@ class BacklogTest {
             assertThat(tasks).hasSizeLessThanOrEqualTo(1);
         }
         run();
-        assertThat(heard).hasSizeLessThanOrEqualTo(Listener.Backlog.APART_MAX + 3);
+        assertThat(heard).hasSizeLessThanOrEqualTo(ListenerDispatcher.Backlog.APART_MAX + 3);
         assertThat(heard.get(0).before()).isNull();
         for (int key = 0; key < 3; key++) {
             String name = "key-" + key;
@@ -71,7 +71,7 @@ class BacklogTest {
 
     @Test
     void a_listener_that_fails_hears_the_next_change_all_the_same() {
-        Listener.Backlog fragile = new Listener.Backlog(tasks::add, change -> {
+        ListenerDispatcher.Backlog fragile = new ListenerDispatcher.Backlog(tasks::add, change -> {
             heard.add(change);
             if (change.version() == 0) {
                 throw new AssertionError("on purpose");
@@ -88,7 +88,7 @@ class BacklogTest {
     void what_came_and_went_meanwhile_is_not_told() {
         backlog.add(new ConfigChange("brief", null, "x", 0, 1));
         backlog.add(new ConfigChange("brief", "x", null, -1, 2));
-        for (int i = 0; i < Listener.Backlog.APART_MAX; i++) {
+        for (int i = 0; i < ListenerDispatcher.Backlog.APART_MAX; i++) {
             backlog.add(change("a", i));
         }
         run();

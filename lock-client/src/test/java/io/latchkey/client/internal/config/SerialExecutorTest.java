@@ -3,7 +3,7 @@ package io.latchkey.client.internal.config;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.client.ConfigChange;
-import io.latchkey.client.internal.session.SerialWorker.SerialExecutor;
+import io.latchkey.client.internal.session.SerialTaskRunner.SerialExecutor;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -55,7 +55,7 @@ class SerialExecutorTest {
         CountDownLatch stuck = new CountDownLatch(1);
         CountDownLatch never = new CountDownLatch(1);
         CountDownLatch heard = new CountDownLatch(2);
-        Listener bad = new Listener(
+        ListenerDispatcher bad = new ListenerDispatcher(
                 "orders",
                 change -> {
                     stuck.countDown();
@@ -64,7 +64,7 @@ class SerialExecutorTest {
                 turns,
                 true,
                 NOBODY);
-        Listener good = new Listener("orders", change -> heard.countDown(), turns, true, NOBODY);
+        ListenerDispatcher good = new ListenerDispatcher("orders", change -> heard.countDown(), turns, true, NOBODY);
         ConfigChange change = new ConfigChange("pool.max", "1", "2", 2, 7);
         bad.add(change);
         stuck.await();
@@ -81,7 +81,7 @@ class SerialExecutorTest {
     }
 
     /** Wants to hear nothing. */
-    private static final Listener.Outcome NOBODY = new Listener.Outcome() {
+    private static final ListenerDispatcher.Outcome NOBODY = new ListenerDispatcher.Outcome() {
         @Override
         public void ready() {}
 

@@ -3,14 +3,14 @@ package io.latchkey.client.internal.election;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.client.internal.election.QueueElection.AbsenceLog;
-import io.latchkey.client.testing.LogOfClass;
+import io.latchkey.client.testing.LogCapture;
 import org.junit.jupiter.api.Test;
 
 class AbsenceLogTest {
     @Test
     void a_reason_is_told_once_until_there_is_a_place_again() {
         AbsenceLog absence = new AbsenceLog("captain");
-        try (LogOfClass log = new LogOfClass(QueueElection.class)) {
+        try (LogCapture log = new LogCapture(QueueElection.class)) {
             absence.end();
             assertThat(log.messages()).isEmpty();
             absence.tell("no connection in time; last trouble: /127.0.0.1:2181: no answer for 3433 ms");

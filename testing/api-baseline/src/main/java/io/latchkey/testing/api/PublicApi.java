@@ -104,7 +104,7 @@ public final class PublicApi {
         }
         for (Method method : type.getMethods()) {
             if (Modifier.isAbstract(method.getModifiers()) && method.getDefaultValue() == null) {
-                lines.add(name + Released.NEEDS + method.getName() + erased(method));
+                lines.add(name + ApiBaseline.NEEDS + method.getName() + erased(method));
             }
         }
     }

@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** One process of {@link Instance}. */
+/** One process of {@link ReportingApplication}. */
 final class RunningInstance {
     private static final long START_SECONDS_MAX = 120;
     /** Without the commands and the browser's driver, which applications do not have. */
@@ -50,7 +50,7 @@ final class RunningInstance {
                 "-XX:TieredStopAtLevel=1",
                 "-cp",
                 CLASS_PATH,
-                Instance.class.getName(),
+                ReportingApplication.class.getName(),
                 kind,
                 file.toString(),
                 servers,

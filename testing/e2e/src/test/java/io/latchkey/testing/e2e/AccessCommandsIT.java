@@ -52,7 +52,8 @@ class AccessCommandsIT {
         server = Program.latchkey(dir.resolve("node.log"), List.of("server", "--config", config.toString()));
         server.awaitSaid("is accepting clients");
         // the first, by the key that the command finds itself
-        Ended first = Ended.alone(dir, asked("users", "add", "ann", "--role", "admin", "--password-file", password));
+        CommandResult first =
+                CommandResult.alone(dir, asked("users", "add", "ann", "--role", "admin", "--password-file", password));
         assertThat(first.said()).contains("created user ann with roles: admin", "latchkey login --api " + api);
         assertThat(first.exitCode()).isZero();
         assertThat(ann("roles", "set", "locker", "lock orders/", "read lock:orders/"))
@@ -111,7 +112,7 @@ class AccessCommandsIT {
 
     /** Exit code and all that was said. */
     private static String run(List<String> arguments) {
-        Ended ended = Ended.here(arguments);
+        CommandResult ended = CommandResult.here(arguments);
         return ended.exitCode() + " " + ended.said();
     }
 
@@ -175,7 +176,7 @@ class AccessCommandsIT {
     void a_login_is_kept_until_the_logout_which_revokes_it() throws Exception {
         Path logins = dir.resolve("home/latchkey/logins.json");
         List<String> login = asked("login", "--user", "ann", "--password-file", password, "--login-file", logins);
-        assertThat(Ended.alone(dir, login).said()).contains("signed in to " + api + " as ann until");
+        assertThat(CommandResult.alone(dir, login).said()).contains("signed in to " + api + " as ann until");
         // without --ca: it is remembered
         List<String> put = List.of("put", "orders/b", "1", "--api", api, "--login-file", logins.toString());
         assertThat(run(put)).startsWith("0 ");
@@ -201,12 +202,12 @@ class AccessCommandsIT {
                     "--token-file",
                     token.toString(),
                     "--session",
-                    Patient.SESSION.toSeconds() + "s",
+                    TolerantClients.SESSION.toSeconds() + "s",
                     "--",
                     "sh",
                     "-c",
                     "echo held $LATCHKEY_LOCK");
-            Ended ended = Ended.alone(dir, command);
+            CommandResult ended = CommandResult.alone(dir, command);
             if (lock.startsWith("orders")) {
                 assertThat(ended.exitCode()).as(ended.said()).isZero();
                 assertThat(ended.said()).contains("held orders/17");
@@ -237,8 +238,8 @@ class AccessCommandsIT {
                         .getEncoded());
         List<String> lock = new ArrayList<>(List.of("lock", "orders/19", "--server", clientPort));
         lock.addAll(List.of("--ca", authority.toString(), "--cert", authority.toString(), "--key", key.toString()));
-        lock.addAll(List.of("--session", Patient.SESSION.toSeconds() + "s", "--", "echo", "held"));
-        Ended held = Ended.alone(dir, lock);
+        lock.addAll(List.of("--session", TolerantClients.SESSION.toSeconds() + "s", "--", "echo", "held"));
+        CommandResult held = CommandResult.alone(dir, lock);
         assertThat(held.exitCode()).as(held.said()).isZero();
 
         assertThat(run(asked("ls", "--cert", authority)))

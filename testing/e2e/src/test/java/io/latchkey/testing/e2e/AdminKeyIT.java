@@ -71,7 +71,7 @@ class AdminKeyIT {
 
     /** Exit code and all that was said. */
     private String run(Cluster cluster, String... command) {
-        Ended ended = new Shell(dir, cluster).here(command);
+        CommandResult ended = new Shell(dir, cluster).here(command);
         return ended.exitCode() + " " + ended.said();
     }
 }

@@ -47,7 +47,7 @@ class BadInputIT {
 
     @BeforeEach
     void connect() throws Exception {
-        honest = Stock.connect(cluster.server(1));
+        honest = StockClients.connect(cluster.server(1));
         session = honest.getSessionId();
     }
 
@@ -108,7 +108,7 @@ class BadInputIT {
 
     @Test
     void a_ten_megabyte_value_harms_only_who_sends_it() throws Exception {
-        ZooKeeper offender = Stock.connect(cluster.server(1));
+        ZooKeeper offender = StockClients.connect(cluster.server(1));
         assertThatThrownBy(() ->
                         offender.create("/huge", new byte[10_000_000], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT))
                 .isInstanceOf(KeeperException.class);
@@ -136,7 +136,7 @@ class BadInputIT {
                         Ids.OPEN_ACL_UNSAFE,
                         CreateMode.EPHEMERAL);
             }
-            ZooKeeper newcomer = Stock.connect(cluster.server(1));
+            ZooKeeper newcomer = StockClients.connect(cluster.server(1));
             assertThat(newcomer.getData("/among-them-199", false, null))
                     .isEqualTo("x".getBytes(StandardCharsets.UTF_8));
             newcomer.close();

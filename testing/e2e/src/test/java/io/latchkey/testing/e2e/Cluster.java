@@ -134,7 +134,7 @@ public final class Cluster implements AutoCloseable {
                                 node,
                                 dataDir(node),
                                 clientPort(node),
-                                Stock.SUPER_DIGEST,
+                                StockClients.SUPER_DIGEST,
                                 clientSetting,
                                 httpPort(node),
                                 httpSetting,

@@ -60,12 +60,12 @@ class CommandsIT {
                     assertThat(ended.exitCode()).isZero();
                     assertThat(ended.said()).isEqualTo("it/greeting version 1\n");
                 });
-        assertThat(shell.here("get", "it/greeting")).isEqualTo(new Ended(0, "hello\n"));
+        assertThat(shell.here("get", "it/greeting")).isEqualTo(new CommandResult(0, "hello\n"));
         assertThat(shell.run("put", "it/greeting", "你好", "--if-version", "7").exitCode())
                 .isEqualTo(4);
         assertThat(shell.here("put", "it/greeting", "你好", "--if-version", "1").exitCode())
                 .isZero();
-        assertThat(shell.run("get", "it/greeting")).isEqualTo(new Ended(0, "你好\n"));
+        assertThat(shell.run("get", "it/greeting")).isEqualTo(new CommandResult(0, "你好\n"));
         assertThat(shell.run("ls", "it").said()).contains("it/greeting  2");
         assertThat(shell.here("history", "it/greeting").said()).contains("李雷", "first");
         assertThat(shell.run("history", "it/greeting", "--diff", "1", "2").said())
@@ -73,13 +73,13 @@ class CommandsIT {
         assertThat(shell.run("rollback", "it/greeting", "1").said()).contains("version 3");
         assertThat(shell.here("get", "it/greeting").said()).isEqualTo("hello\n");
         assertThat(shell.run("rm", "it/greeting").exitCode()).isZero();
-        Ended gone = shell.here("get", "it/greeting");
+        CommandResult gone = shell.here("get", "it/greeting");
         assertThat(gone.exitCode()).isEqualTo(3);
         assertThat(gone.said()).hasLineCount(1).contains("rollback to version 3");
         assertThat(shell.here("ls", "it", "--deleted").said())
                 .contains("it/greeting")
                 .contains("ROLLBACK TO");
-        assertThat(shell.here("ls", "it/other", "--deleted")).isEqualTo(new Ended(0, ""));
+        assertThat(shell.here("ls", "it/other", "--deleted")).isEqualTo(new CommandResult(0, ""));
         assertThat(shell.here("ls", "--deleted").exitCode()).isEqualTo(2);
     }
 
@@ -92,7 +92,7 @@ class CommandsIT {
         });
         assertThat(shell.here("rm", "tpyo/greeting").exitCode()).isZero();
         assertThat(shell.here("rm", "tpyo", "--if-version", "1").exitCode()).isEqualTo(2);
-        assertThat(shell.here("rm", "tpyo")).isEqualTo(new Ended(0, "tpyo deleted\n"));
+        assertThat(shell.here("rm", "tpyo")).isEqualTo(new CommandResult(0, "tpyo deleted\n"));
         assertThat(shell.here("ls").said()).doesNotContain("tpyo");
     }
 
@@ -109,7 +109,7 @@ class CommandsIT {
         assertThat(shell.here("history", "it/binary", "--diff", "1", "2").said())
                 .contains(save);
         assertThat(shell.here("history", "it/binary", "--version", "1", "--file", old.toString()))
-                .isEqualTo(new Ended(0, ""));
+                .isEqualTo(new CommandResult(0, ""));
         assertThat(old).hasSameBinaryContentAs(key);
         assertThat(shell.here("history", "it/binary", "--version", "3").said()).contains("is a deletion");
         assertThat(shell.here("history", "it/binary", "--version", "9").said())
@@ -187,7 +187,7 @@ class CommandsIT {
     @Test
     void locks_shows_holders_and_queues_and_follows_them() throws Exception {
         assertThat(shell.here("locks", "it/nobody"))
-                .isEqualTo(new Ended(0, "'it/nobody' is free: it has no holder and no waiters\n"));
+                .isEqualTo(new CommandResult(0, "'it/nobody' is free: it has no holder and no waiters\n"));
         try (Program watch = shell.begin("locks", "it/seen", "--watch")) {
             watch.awaitSaid("'it/seen' is free");
             followHolderAndWaiter(watch);
@@ -196,8 +196,8 @@ class CommandsIT {
     }
 
     private void followHolderAndWaiter(Program watch) throws Exception {
-        try (LockClient one = Patient.lockClient(cluster.server(1));
-                LockClient two = Patient.lockClient(cluster.server(1));
+        try (LockClient one = TolerantClients.lockClient(cluster.server(1));
+                LockClient two = TolerantClients.lockClient(cluster.server(1));
                 LockLease holder = one.lock("it/seen").acquire()) {
             String token = String.valueOf(holder.token().zxid());
             watch.awaitSaid(token);
@@ -216,9 +216,9 @@ class CommandsIT {
 
     @Test
     void locks_tells_of_deadlocks() throws Exception {
-        assertThat(shell.here("locks", "--deadlocks")).isEqualTo(new Ended(0, "no deadlocks\n"));
-        try (LockClient one = Patient.lockClient(cluster.server(1));
-                LockClient two = Patient.lockClient(cluster.server(1));
+        assertThat(shell.here("locks", "--deadlocks")).isEqualTo(new CommandResult(0, "no deadlocks\n"));
+        try (LockClient one = TolerantClients.lockClient(cluster.server(1));
+                LockClient two = TolerantClients.lockClient(cluster.server(1));
                 LockLease first = one.lock("it/x").acquire();
                 LockLease second = two.lock("it/y").acquire()) {
             var unusedOne = one.lock("it/y").acquireAsync(AcquireOptions.waitForever());
@@ -275,7 +275,7 @@ class CommandsIT {
                     .as("another token than the holder's")
                     .isEqualTo(3);
             assertThat(holder.running()).isTrue();
-            Ended forced = shell.run(
+            CommandResult forced = shell.run(
                     "locks",
                     "it/forced",
                     "--force-release",
@@ -290,7 +290,7 @@ class CommandsIT {
             });
             assertThat(holder.awaitEnd()).isEqualTo(7);
             assertThat(holder.said()).contains("LOST the lock it/forced (ENTRY_REMOVED)");
-            assertThat(Stock.children(cluster.server(1), "/latchkey/forced-releases"))
+            assertThat(StockClients.children(cluster.server(1), "/latchkey/forced-releases"))
                     .hasSize(1);
             assertThat(shell.here("locks", "it/forced", "--force-release", "--reason", "again", "--yes")
                             .exitCode())
@@ -300,7 +300,7 @@ class CommandsIT {
 
     @Test
     void status_tells_who_leads() throws Exception {
-        Ended status = shell.run("status");
+        CommandResult status = shell.run("status");
         assertThat(status.exitCode()).isZero();
         assertThat(status.said()).contains("leader", cluster.api(1), "yes");
         assertThat(shell.here("status", "-o", "json").said()).contains("\"serving\" : true");

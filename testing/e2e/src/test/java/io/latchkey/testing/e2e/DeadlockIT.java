@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Three servers see a deadlock, and the leader of the moment ends it: one wait fails, once, whoever leads. */
-@OnThreeServers
+@ThreeServerTestBase
 @Tag("e2e")
 class DeadlockIT {
     private static final AcquireOptions AGREED = AcquireOptions.waitForever().withFailOnDeadlock(true);
@@ -35,8 +35,8 @@ class DeadlockIT {
     @BeforeEach
     void start(Cluster shared) {
         cluster = shared;
-        ann = Patient.lockClient(cluster.servers());
-        bob = Patient.lockClient(cluster.servers());
+        ann = TolerantClients.lockClient(cluster.servers());
+        bob = TolerantClients.lockClient(cluster.servers());
     }
 
     @AfterEach
@@ -78,7 +78,7 @@ class DeadlockIT {
     }
 
     private List<String> reasons() throws Exception {
-        return Stock.children(cluster.servers(), "/latchkey/deadlocks");
+        return StockClients.children(cluster.servers(), "/latchkey/deadlocks");
     }
 
     /** How many it has found since it started. */

@@ -59,7 +59,7 @@ class DeploymentIT {
         List.of("openssl", "curl").forEach(Tools::require);
         Files.writeString(dir.resolve("password"), "correct horse battery");
         List<MatchResult> steps = STEP.matcher(Files.readString(PAGE)).results().toList();
-        assertThat(steps).hasSameSizeAs(Pages.blocks(PAGE).toList());
+        assertThat(steps).hasSameSizeAs(ManualPages.blocks(PAGE).toList());
         StringBuilder exports = new StringBuilder();
         String output = "";
         for (MatchResult step : steps) {

@@ -63,7 +63,7 @@ class DevIT {
             assertThat(dev.said())
                     .contains(server(), "http://localhost:" + httpPort, "apollo.meta=" + apollo)
                     .contains("unused data: " + other + "; to use it: latchkey dev --nodes 3");
-            try (ZooKeeper client = Stock.connect(server())) {
+            try (ZooKeeper client = StockClients.connect(server())) {
                 client.create(
                         "/kept", "here".getBytes(StandardCharsets.UTF_8), Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
             }
@@ -84,7 +84,7 @@ class DevIT {
         }
         try (Program dev = dev()) {
             dev.awaitSaid(READY);
-            try (ZooKeeper client = Stock.connect(server())) {
+            try (ZooKeeper client = StockClients.connect(server())) {
                 assertThat(client.getData("/kept", false, null)).isEqualTo("here".getBytes(StandardCharsets.UTF_8));
             }
         }
@@ -96,8 +96,8 @@ class DevIT {
         try (Program dev = dev("--nodes", "3")) {
             dev.awaitSaid(READY);
             assertThat(dev.said()).contains("leader").contains("127.0.0.1:" + (clientPort + 2));
-            try (ZooKeeper one = Stock.connect(server());
-                    ZooKeeper three = Stock.connect("127.0.0.1:" + (clientPort + 2))) {
+            try (ZooKeeper one = StockClients.connect(server());
+                    ZooKeeper three = StockClients.connect("127.0.0.1:" + (clientPort + 2))) {
                 one.create("/shared", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
                 Waiting.until("the third node shows it", () -> three.exists("/shared", false) != null);
             }

@@ -88,9 +88,10 @@ class FencingSamplesIT {
         try (Program holder = shell("curl-3", "it/taken", LONG, cluster.api(1))) {
             holder.awaitSaid("lock acquired. Fencing token: ");
             String queue = "/locks/it/taken";
-            Stock.remove(
+            StockClients.remove(
                     cluster.server(1),
-                    queue + "/" + Stock.children(cluster.server(1), queue).get(0));
+                    queue + "/"
+                            + StockClients.children(cluster.server(1), queue).get(0));
             assertThat(holder.awaitEnd()).isEqualTo(1);
             assertThat(holder.said()).contains("LOST: ");
         }

@@ -62,7 +62,7 @@ class FileDescriptorsIT {
         List<Socket> crowd = new ArrayList<>();
         try (Program server = start()) {
             server.awaitSaid("is accepting clients");
-            try (ZooKeeper client = Stock.connect("127.0.0.1:" + clientPort)) {
+            try (ZooKeeper client = StockClients.connect("127.0.0.1:" + clientPort)) {
                 crowd(crowd);
                 Waiting.until("whoever asks is told", server::said, () -> {
                     assertThat(server.running()).isTrue();
@@ -74,7 +74,7 @@ class FileDescriptorsIT {
             for (Socket socket : crowd) {
                 socket.close();
             }
-            Stock.connect("127.0.0.1:" + clientPort).close();
+            StockClients.connect("127.0.0.1:" + clientPort).close();
             assertThat(server.running()).isTrue();
         } finally {
             for (Socket socket : crowd) {

@@ -46,7 +46,7 @@ class FullEpochsIT {
 
     private static final long COUNTER_MAX = 0xffff_ffffL;
 
-    private static final int CURATORS_SESSION_MS = (int) Patient.SESSION.toMillis();
+    private static final int CURATORS_SESSION_MS = (int) TolerantClients.SESSION.toMillis();
     private static final String KEY = "/api/v1/namespaces/it/keys/counted";
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -143,7 +143,7 @@ class FullEpochsIT {
     }
 
     /** Under a mutex of Curator's, another entry of a log. */
-    private Repeating.Turn mutex(int node, AtomicInteger inside) {
+    private RepeatingTask.Turn mutex(int node, AtomicInteger inside) {
         CuratorFramework curator = curator(node);
         InterProcessMutex mutex = new InterProcessMutex(curator, "/curator/mutex");
         return number -> {
@@ -159,8 +159,8 @@ class FullEpochsIT {
     }
 
     /** Under a lock of ours, its token, which is greater than the one before it and the same over HTTP. */
-    private Repeating.Turn lock(int node, List<FencingToken> tokens, AtomicInteger lost) {
-        LockClient client = opened(Patient.lockClient(cluster.server(node)));
+    private RepeatingTask.Turn lock(int node, List<FencingToken> tokens, AtomicInteger lost) {
+        LockClient client = opened(TolerantClients.lockClient(cluster.server(node)));
         return number -> {
             try (LockLease lease = client.lock("it/full").acquire()) {
                 lease.lost().thenRun(lost::incrementAndGet);
@@ -179,7 +179,7 @@ class FullEpochsIT {
     }
 
     /** A new version of a configuration key through one server, read through another. */
-    private Repeating.Turn publish(List<Long> zxids) {
+    private RepeatingTask.Turn publish(List<Long> zxids) {
         return number -> {
             URI uri = URI.create(cluster.api(1 + number % 3) + KEY);
             HttpRequest request = HttpRequest.newBuilder(uri)
@@ -209,20 +209,20 @@ class FullEpochsIT {
     @Test
     void clients_of_all_kinds_notice_nothing() throws Exception {
         int leader = cluster.leader();
-        List<Spectator> spectators = new ArrayList<>();
+        List<ObservingClient> spectators = new ArrayList<>();
         for (int node : cluster.nodes().toArray()) {
-            spectators.add(opened(new Spectator(cluster.server(node), "/held-" + node)));
+            spectators.add(opened(new ObservingClient(cluster.server(node), "/held-" + node)));
         }
         AtomicInteger inside = new AtomicInteger();
         AtomicInteger lost = new AtomicInteger();
         List<FencingToken> tokens = new CopyOnWriteArrayList<>();
         List<Long> published = new CopyOnWriteArrayList<>();
-        List<Repeating> repeating = List.of(
-                opened(new Repeating("curator 1", mutex(1, inside))),
-                opened(new Repeating("curator 2", mutex(2, inside))),
-                opened(new Repeating("lock 2", lock(2, tokens, lost))),
-                opened(new Repeating("lock 3", lock(3, tokens, lost))),
-                opened(new Repeating("config", publish(published))));
+        List<RepeatingTask> repeating = List.of(
+                opened(new RepeatingTask("curator 1", mutex(1, inside))),
+                opened(new RepeatingTask("curator 2", mutex(2, inside))),
+                opened(new RepeatingTask("lock 2", lock(2, tokens, lost))),
+                opened(new RepeatingTask("lock 3", lock(3, tokens, lost))),
+                opened(new RepeatingTask("config", publish(published))));
         EventReader reader = opened(new EventReader(http, URI.create(cluster.api(2) + "/api/v1/namespaces/it/events")));
         reader.open();
         countOnAll("busy");
@@ -233,7 +233,7 @@ class FullEpochsIT {
         awaitEpochs(epochs(), repeating, turns());
 
         assertEveryWriteDoneOnce();
-        for (Repeating one : repeating) {
+        for (RepeatingTask one : repeating) {
             one.end();
         }
         assertThat(lost).hasValue(0);
@@ -249,20 +249,20 @@ class FullEpochsIT {
                 "%d full epochs: %d writes counted, %d turns under locks, %d versions published%n",
                 epochsSeen(),
                 counting.stream().mapToInt(CountingClient::acknowledged).sum(),
-                repeating.stream().limit(4).mapToInt(Repeating::turns).sum(),
+                repeating.stream().limit(4).mapToInt(RepeatingTask::turns).sum(),
                 published.size());
     }
 
-    private void awaitEpochs(int epochs, List<Repeating> repeating, int turns) {
+    private void awaitEpochs(int epochs, List<RepeatingTask> repeating, int turns) {
         Waiting.until(
                 epochs + " epochs and " + turns + " turns of each",
-                () -> repeating.stream().map(Repeating::trouble).toList().toString(),
+                () -> repeating.stream().map(RepeatingTask::trouble).toList().toString(),
                 () -> epochsSeen() >= epochs && repeating.stream().allMatch(one -> one.turns() >= turns));
     }
 
     /** Sequence numbers without a gap, made in their order. */
     private void assertLogIsComplete(int entries) throws Exception {
-        try (ZooKeeper client = Stock.connect(cluster.server(3))) {
+        try (ZooKeeper client = StockClients.connect(cluster.server(3))) {
             List<String> names =
                     client.getChildren("/curator/log", false).stream().sorted().toList();
             assertThat(names)
@@ -295,8 +295,8 @@ class FullEpochsIT {
     }
 
     /** Each watch fired once for each write, with its zxid; each session kept its connection and what it holds. */
-    private void assertSeenByAll(List<Spectator> spectators) throws Exception {
-        for (Spectator spectator : spectators) {
+    private void assertSeenByAll(List<ObservingClient> spectators) throws Exception {
+        for (ObservingClient spectator : spectators) {
             for (CountingClient client : counting) {
                 Waiting.until(
                         "all of " + client.path() + " is seen",
@@ -312,7 +312,7 @@ class FullEpochsIT {
 
     private void assertSameTreeOverHttp() throws Exception {
         for (int node : cluster.nodes().toArray()) {
-            try (ZooKeeper client = Stock.connect(cluster.server(node))) {
+            try (ZooKeeper client = StockClients.connect(cluster.server(node))) {
                 for (CountingClient counted : counting) {
                     Stat stat = client.exists(counted.path(), false);
                     JsonNode shown =
@@ -333,7 +333,7 @@ class FullEpochsIT {
         for (CountingClient client : counting) {
             client.close();
         }
-        SortedMap<String, String> before = Stock.tree(cluster.server(1));
+        SortedMap<String, String> before = StockClients.tree(cluster.server(1));
         long first = epoch(counting.get(0).zxids().get(0));
         assertThat(latchkey("status", "--api", cluster.apis()))
                 // the last session may have filled its epoch: then the next one has no transaction yet
@@ -345,7 +345,8 @@ class FullEpochsIT {
             cluster.program(node).terminate();
             cluster.program(node).awaitEnd();
             String data = cluster.dataDir(node).toString();
-            assertThat(Ended.alone(dir, List.of("inspect", "verify", data)).said())
+            assertThat(CommandResult.alone(dir, List.of("inspect", "verify", data))
+                            .said())
                     .startsWith("OK: ");
             assertThat(latchkey("inspect", "list", data))
                     .containsPattern("snapshot-000000[0-9a-f]{2}ffffff[0-9a-f]{2} +\\d+:4294967[012]\\d\\d ");
@@ -357,7 +358,7 @@ class FullEpochsIT {
         }
         cluster.startAll();
         for (int node : cluster.nodes().toArray()) {
-            assertThat(Stock.tree(cluster.server(node))).isEqualTo(before);
+            assertThat(StockClients.tree(cluster.server(node))).isEqualTo(before);
         }
         try (CountingClient again = new CountingClient(cluster.server(1), "/again")) {
             Waiting.until(
@@ -371,7 +372,7 @@ class FullEpochsIT {
     }
 
     private static String latchkey(String... words) {
-        Ended ended = Ended.here(List.of(words));
+        CommandResult ended = CommandResult.here(List.of(words));
         assertThat(ended.exitCode()).as(ended.said()).isZero();
         return ended.said();
     }

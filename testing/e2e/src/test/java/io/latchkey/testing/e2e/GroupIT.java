@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Members of a group are processes; one of them is killed. */
-@OnThreeServers
+@ThreeServerTestBase
 @Tag("e2e")
 class GroupIT {
     private static final String GROUP = "it/crew";
@@ -55,7 +55,7 @@ class GroupIT {
     void start(Cluster shared) {
         cluster = shared;
         for (int node = 1; node <= cluster.size(); node++) {
-            LockClient client = Patient.lockClient(cluster.server(node));
+            LockClient client = TolerantClients.lockClient(cluster.server(node));
             News status = new News(new CopyOnWriteArrayList<>());
             watching.add(new Watching(client, client.group(GROUP).members(status, Runnable::run), status));
         }
@@ -101,12 +101,12 @@ class GroupIT {
 
     @Test
     void a_killed_member_goes_once_with_its_session_and_its_successor_is_another() throws Exception {
-        Program stays = member("anna", Patient.SESSION);
+        Program stays = member("anna", TolerantClients.SESSION);
         Program killed = member("ben", SESSION);
         awaitTold("+" + id(killed));
         long from = System.nanoTime();
         killed.kill();
-        Program successor = member("ben", Patient.SESSION);
+        Program successor = member("ben", TolerantClients.SESSION);
         awaitTold("-" + id(killed));
         assertThat(Duration.ofNanos(System.nanoTime() - from))
                 .as("its last sign of life was up to a third of its time ago")

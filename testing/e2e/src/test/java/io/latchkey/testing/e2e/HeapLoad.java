@@ -87,7 +87,7 @@ final class HeapLoad implements AutoCloseable {
     private void write(String server, int bytes, int writes, int names) throws Exception {
         Semaphore underWay = new Semaphore(UNDER_WAY_MAX);
         int[] refused = {0};
-        try (ZooKeeper client = Stock.connect(server)) {
+        try (ZooKeeper client = StockClients.connect(server)) {
             Map<String, String> done = new HashMap<>(); // by the client's one thread
             for (int i = 0; i < writes && refused[0] < REFUSALS_MAX; i++) {
                 byte[] data = new byte[bytes];
@@ -186,8 +186,8 @@ final class HeapLoad implements AutoCloseable {
     /** What a server has of these paths. */
     static Map<String, String> read(String server, Collection<String> paths) throws Exception {
         Map<String, String> found = new HashMap<>();
-        try (ZooKeeper client = Stock.connect(server)) {
-            Stock.sync(client);
+        try (ZooKeeper client = StockClients.connect(server)) {
+            StockClients.sync(client);
             Semaphore underWay = new Semaphore(UNDER_WAY_MAX);
             for (String path : paths) {
                 underWay.acquire();

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Locks over HTTP go on at another server when one is killed. */
-@OnThreeServers
+@ThreeServerTestBase
 @Tag("e2e")
 class HttpLocksIT {
     private static final int TTL_MS = 120_000;
@@ -104,7 +104,7 @@ class HttpLocksIT {
     @Test
     void the_locks_of_a_lease_whose_client_has_gone_pass_to_a_client_of_the_other_protocol() throws Exception {
         JsonObject hold = answer(200, 1, "POST", "locks/acquire/passed", wish(lease(1, SHORT_TTL_MS)));
-        try (LockClient java = Patient.lockClient(cluster.servers());
+        try (LockClient java = TolerantClients.lockClient(cluster.servers());
                 LockLease lease = java.lock("passed").acquire()) {
             assertThat(lease.token().zxid()).isGreaterThan(Long.parseLong(hold.getString("token")));
             answer(409, 2, "POST", "locks/acquire/passed", wish(lease(2, TTL_MS)));

@@ -57,7 +57,7 @@ class ImageIT {
                     () -> server.said().contains("is accepting clients") || !server.running());
             assumeTrue(server.running() || server.awaitEnd() != NO_COPY, "no copy of this machine can be made");
             server.awaitSaid("data in /var/lib/latchkey/data");
-            try (ZooKeeper client = Stock.connect("127.0.0.1:" + port)) {
+            try (ZooKeeper client = StockClients.connect("127.0.0.1:" + port)) {
                 client.create("/written", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
             }
             server.terminate();

@@ -41,7 +41,7 @@ class JoiningServersIT {
             int observer = members.add("--observer");
             load.awaitMore(WRITES);
             Map<String, String> acknowledged = load.end();
-            WriteLoad.assertAllThere(acknowledged, Stock.tree(cluster.server(observer)));
+            WriteLoad.assertAllThere(acknowledged, StockClients.tree(cluster.server(observer)));
             assertThat(members.latchkey(cluster.leader(), "members"))
                     .containsPattern(observer + " +observer +0 +observer +up");
 
@@ -58,7 +58,7 @@ class JoiningServersIT {
     @Test
     void a_stock_client_reconfigures() throws Exception {
         int joining = members.join();
-        try (ZooKeeperAdmin admin = Stock.admin(cluster.server(1))) {
+        try (ZooKeeperAdmin admin = StockClients.admin(cluster.server(1))) {
             Stat stat = new Stat();
             String before = new String(admin.getConfig(false, stat), StandardCharsets.UTF_8);
             long version =
@@ -74,7 +74,7 @@ class JoiningServersIT {
                     .hasSize((int) before.lines().count() + 1)
                     .contains(address + ":1:participant");
             for (int node = 1; node <= joining; node++) {
-                try (ZooKeeper client = Stock.connect(cluster.server(node))) {
+                try (ZooKeeper client = StockClients.connect(cluster.server(node))) {
                     client.sync("/", (code, path, context) -> {}, null);
                     assertThat(client.getConfig(false, new Stat())).isEqualTo(grown);
                 }

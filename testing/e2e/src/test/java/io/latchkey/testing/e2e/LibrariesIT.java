@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The libraries for other languages go on at another server when theirs freezes or dies. All of them run at once. */
-@OnThreeServers
+@ThreeServerTestBase
 @Tag("e2e")
 class LibrariesIT {
     /** Long enough to find another server on a busy machine. */
@@ -65,7 +65,7 @@ class LibrariesIT {
     void a_lock_is_kept_by_another_server_when_theirs_freezes() throws Exception {
         all("lock", "has");
         cluster.program(asked).freeze();
-        try (LockClient java = Patient.lockClient(cluster.server(leader))) {
+        try (LockClient java = TolerantClients.lockClient(cluster.server(leader))) {
             all("renewed", "renewed");
             for (Language language : Language.values()) {
                 assertThat(java.lock(language.name()).tryAcquire()).isEmpty();
@@ -83,7 +83,7 @@ class LibrariesIT {
     void places_in_queues_and_views_outlive_their_server() throws Exception {
         tell("view");
         drivers.values().forEach(driver -> driver.awaitSaid("{}"));
-        try (LockClient java = Patient.lockClient(cluster.server(leader));
+        try (LockClient java = TolerantClients.lockClient(cluster.server(leader));
                 ConfigClient config = ConfigClient.sharing(java)) {
             Map<Language, LockLease> held = new EnumMap<>(Language.class);
             for (Language language : Language.values()) {
@@ -110,7 +110,7 @@ class LibrariesIT {
 
     @Test
     void one_leads_after_the_other() throws Exception {
-        try (LockClient java = Patient.lockClient(cluster.server(leader))) {
+        try (LockClient java = TolerantClients.lockClient(cluster.server(leader))) {
             all("lead", "leads");
             for (Language language : Language.values()) {
                 assertThat(java.election(language.name())

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.client.ConfigClient;
 import io.latchkey.client.JdbcFence;
-import io.latchkey.testing.e2e.Adder.Pace;
-import io.latchkey.testing.e2e.Adder.Place;
+import io.latchkey.testing.e2e.IncrementingClient.Pace;
+import io.latchkey.testing.e2e.IncrementingClient.Place;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -80,14 +80,14 @@ class LostUpdatesIT {
     }
 
     private Program adder(String test, String name, Duration session, Pace pace) {
-        Adder.Where where = new Adder.Where(cluster.servers(), url, service.address(), test);
-        Program adder = Adder.start(dir.resolve(test + "-" + name), name, session, pace, where);
+        IncrementingClient.Where where = new IncrementingClient.Where(cluster.servers(), url, service.address(), test);
+        Program adder = IncrementingClient.start(dir.resolve(test + "-" + name), name, session, pace, where);
         adders.add(adder);
         return adder;
     }
 
     private static void makeTexts(String test) throws Exception {
-        try (ConfigClient client = Patient.configClient(cluster.servers());
+        try (ConfigClient client = TolerantClients.configClient(cluster.servers());
                 Connection connection = DriverManager.getConnection(url);
                 Statement statement = connection.createStatement()) {
             for (Place place : List.of(Place.ZNODE, Place.CONFIG, Place.BARE)) {
@@ -108,8 +108,8 @@ class LostUpdatesIT {
     }
 
     private static String znode(String path) throws Exception {
-        try (ZooKeeper client = Stock.connect(cluster.servers())) {
-            Stock.sync(client);
+        try (ZooKeeper client = StockClients.connect(cluster.servers())) {
+            StockClients.sync(client);
             return new String(client.getData(path, false, null), StandardCharsets.UTF_8);
         }
     }
@@ -135,7 +135,7 @@ class LostUpdatesIT {
             anna.awaitSaid("checked " + place);
         }
         anna.freeze();
-        Program ben = adder("staged", "ben", Patient.SESSION, Pace.WHEN_TOLD);
+        Program ben = adder("staged", "ben", TolerantClients.SESSION, Pace.WHEN_TOLD);
         for (Place place : Place.values()) {
             ben.awaitSaid("checked " + place);
         }
@@ -153,7 +153,9 @@ class LostUpdatesIT {
         ben.tell(Place.LOOSE.name());
         ben.awaitSaid("added " + Place.LOOSE + " ben");
         for (Place place : SAFE) {
-            assertThat(Adder.words(anna.said(), "added", place)).as("%s", place).isEmpty();
+            assertThat(IncrementingClient.words(anna.said(), "added", place))
+                    .as("%s", place)
+                    .isEmpty();
             assertThat(text("staged", place)).as("%s", place).containsExactly("ben");
         }
         assertThat(anna.said()).contains("added " + Place.BARE + " anna", "added " + Place.LOOSE + " anna");
@@ -170,8 +172,8 @@ class LostUpdatesIT {
                 "an outcome in " + place,
                 adder::said,
                 () -> Stream.of("added", "refused", "unsure")
-                        .anyMatch(outcome ->
-                                Adder.words(adder.said(), outcome, place).contains(word)));
+                        .anyMatch(outcome -> IncrementingClient.words(adder.said(), outcome, place)
+                                .contains(word)));
     }
 
     @Test
@@ -224,7 +226,7 @@ class LostUpdatesIT {
             String lock = "/locks/" + place.in(test);
             Waiting.until(
                     "nobody is left in " + lock,
-                    () -> Stock.children(cluster.servers(), lock).isEmpty());
+                    () -> StockClients.children(cluster.servers(), lock).isEmpty());
         }
     }
 
@@ -240,21 +242,21 @@ class LostUpdatesIT {
     }
 
     private static int added(String said, Place place) {
-        return Adder.words(said, "added", place).size();
+        return IncrementingClient.words(said, "added", place).size();
     }
 
     private void check(String test, Place place) throws Exception {
         String said = String.join("\n", adders.stream().map(Program::said).toList());
         List<String> text = text(test, place);
-        List<String> begun = Adder.words(said, "adding", place);
-        List<String> added = Adder.words(said, "added", place);
-        List<String> refused = new ArrayList<>(Adder.words(said, "refused", place));
+        List<String> begun = IncrementingClient.words(said, "adding", place);
+        List<String> added = IncrementingClient.words(said, "added", place);
+        List<String> refused = new ArrayList<>(IncrementingClient.words(said, "refused", place));
         List<String> lost = new ArrayList<>(added);
         lost.removeAll(text);
         System.out.println(place + ": begun " + begun.size() + ", added " + added.size() + ", refused " + refused.size()
-                + ", unsure " + Adder.words(said, "unsure", place).size()
-                + ", missed " + Adder.words(said, "missed", place).size() + ", LOST " + lost.size());
-        assertThat(Adder.words(said, "failed", place)).isEmpty();
+                + ", unsure " + IncrementingClient.words(said, "unsure", place).size()
+                + ", missed " + IncrementingClient.words(said, "missed", place).size() + ", LOST " + lost.size());
+        assertThat(IncrementingClient.words(said, "failed", place)).isEmpty();
         assertThat(text).as("words of %s", place).doesNotHaveDuplicates().isSubsetOf(begun);
         if (SAFE.contains(place)) {
             assertThat(lost).as("acknowledged and lost, %s", place).isEmpty();

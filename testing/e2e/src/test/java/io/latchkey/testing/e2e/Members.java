@@ -18,7 +18,7 @@ record Members(Cluster cluster) {
     String latchkey(int askedNode, String... words) {
         List<String> arguments = new ArrayList<>(List.of(words));
         arguments.addAll(List.of("--api", cluster.api(askedNode)));
-        Ended ended = Ended.here(arguments);
+        CommandResult ended = CommandResult.here(arguments);
         assertThat(ended.exitCode())
                 .as(String.join(" ", words) + "\n" + ended.said())
                 .isZero();

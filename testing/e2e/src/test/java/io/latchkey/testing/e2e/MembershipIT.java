@@ -48,13 +48,13 @@ class MembershipIT {
 
             cluster.kill(IntStream.of(leader, other));
             int third = 6 - leader - other;
-            SortedMap<String, String> first = Stock.tree(cluster.server(third));
+            SortedMap<String, String> first = StockClients.tree(cluster.server(third));
             WriteLoad.assertAllThere(acknowledged, first);
-            assertThat(Stock.tree(cluster.server(four))).isEqualTo(first);
-            assertThat(Stock.tree(cluster.server(five))).isEqualTo(first);
+            assertThat(StockClients.tree(cluster.server(four))).isEqualTo(first);
+            assertThat(StockClients.tree(cluster.server(five))).isEqualTo(first);
             // two of the three that are left are a quorum, without any of those that were
             cluster.kill(IntStream.of(third));
-            try (ZooKeeper client = Stock.connect(cluster.server(five))) {
+            try (ZooKeeper client = StockClients.connect(cluster.server(five))) {
                 assertThat(client.exists("/load", false)).isNotNull();
                 client.setData("/load", "after".getBytes(StandardCharsets.UTF_8), -1);
             }

@@ -195,7 +195,7 @@ final class MemoryHarness implements AutoCloseable {
         assertThat(untilServed("POST", "/api/v1/locks/release/" + name, holder.put("token", fencingToken))
                         .status())
                 .isLessThan(300);
-        try (ZooKeeper client = Stock.connect(clientAddress())) {
+        try (ZooKeeper client = StockClients.connect(clientAddress())) {
             client.addAuthInfo("digest", "super:secret".getBytes(StandardCharsets.UTF_8));
             String entry = client.create(
                     "/locks/" + name + "-lock-",

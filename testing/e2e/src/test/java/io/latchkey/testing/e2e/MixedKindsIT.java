@@ -32,10 +32,10 @@ import org.junit.jupiter.api.Test;
  * Locks for readers and writers, several locks at once, and permits: each taken by three kinds of clients, ours with
  * and without our own requests, and Curator, on all of three servers, of which some are killed.
  */
-@OnThreeServers
+@ThreeServerTestBase
 @Tag("e2e")
 class MixedKindsIT {
-    private static final int CURATORS_SESSION_MS = (int) Patient.SESSION.toMillis();
+    private static final int CURATORS_SESSION_MS = (int) TolerantClients.SESSION.toMillis();
     /** After this the client that holds one lock and waits for the other is let through. */
     private static final Duration MULTI_WAIT = Duration.ofMillis(250);
 
@@ -46,9 +46,9 @@ class MixedKindsIT {
     private final List<LockClient> ours = new ArrayList<>();
     private final List<CuratorFramework> curators = new ArrayList<>();
     private final List<Runner> runners = new ArrayList<>();
-    private final Holds pages = new Holds(READERS_MAX);
-    private final Holds both = new Holds(1);
-    private final Holds permits = new Holds(PERMITS);
+    private final HoldHistory pages = new HoldHistory(READERS_MAX);
+    private final HoldHistory both = new HoldHistory(1);
+    private final HoldHistory permits = new HoldHistory(PERMITS);
 
     /** Times that each holds what it asks for, between one fault and the next. */
     int some() {
@@ -72,12 +72,12 @@ class MixedKindsIT {
         private final String name;
         private final AtomicInteger failures = new AtomicInteger();
         private final AtomicInteger held = new AtomicInteger();
-        private final Repeating repeating;
+        private final RepeatingTask repeating;
 
         /** @param turn says whether what it held was held to its end for sure */
         Runner(String name, Turn turn) {
             this.name = name;
-            repeating = new Repeating(name, number -> {
+            repeating = new RepeatingTask(name, number -> {
                 try {
                     if (turn.take(number)) {
                         held.incrementAndGet();
@@ -108,8 +108,9 @@ class MixedKindsIT {
     // ---- ours
 
     private void addOurs(int node, boolean stockProtocol) {
-        LockClient client = LockClient.connect(
-                Patient.options(serversFrom(node)).stockProtocol(stockProtocol).build());
+        LockClient client = LockClient.connect(TolerantClients.options(serversFrom(node))
+                .stockProtocol(stockProtocol)
+                .build());
         ours.add(client);
         String kind = (stockProtocol ? "ours in ZooKeeper's way " : "ours ") + node;
         DReadWriteLock lock = client.readWriteLock("pages");
@@ -129,14 +130,14 @@ class MixedKindsIT {
     }
 
     /** A lease that says at its end that it is valid was so all the time. */
-    private static boolean held(Holds holds, int units, LockLease lease) {
+    private static boolean held(HoldHistory holds, int units, LockLease lease) {
         try (lease) {
             long from = System.nanoTime();
             Thread.yield();
             long to = System.nanoTime();
             boolean valid = lease.isValid();
             if (valid) {
-                holds.add(from, to, units, units == holds.max() ? lease.token().zxid() : Holds.NO_TOKEN);
+                holds.add(from, to, units, units == holds.max() ? lease.token().zxid() : HoldHistory.NO_TOKEN);
             }
             return valid;
         }
@@ -162,7 +163,7 @@ class MixedKindsIT {
     /** One hold from its beginning as a writer to its end as a reader, in between too. */
     private void addDowngraded(long from, long to, long end, long token) {
         pages.add(from, to, READERS_MAX - 1, token);
-        pages.add(from, end, 1, Holds.NO_TOKEN);
+        pages.add(from, end, 1, HoldHistory.NO_TOKEN);
     }
 
     private boolean takeBoth(MultiLock multi) throws Exception {
@@ -196,7 +197,7 @@ class MixedKindsIT {
                 number -> inOneSession(curator, mark, () -> {
                     InterProcessMutex lock = new InterProcessReadWriteLock(curator, "/locks/pages").readLock();
                     lock.acquire();
-                    return new Held(lock::release, (from, to) -> pages.add(from, to, 1, Holds.NO_TOKEN));
+                    return new Held(lock::release, (from, to) -> pages.add(from, to, 1, HoldHistory.NO_TOKEN));
                 }));
         run(
                 kind + " writes",
@@ -211,7 +212,7 @@ class MixedKindsIT {
                         InterProcessMultiLock lock =
                                 new InterProcessMultiLock(curator, List.of("/locks/ink", "/locks/paper"));
                         lock.acquire();
-                        return new Held(lock::release, (from, to) -> both.add(from, to, 1, Holds.NO_TOKEN));
+                        return new Held(lock::release, (from, to) -> both.add(from, to, 1, HoldHistory.NO_TOKEN));
                     }));
         }
         run(
@@ -220,13 +221,14 @@ class MixedKindsIT {
                     InterProcessSemaphoreV2 semaphore = new InterProcessSemaphoreV2(curator, "/locks/pool", PERMITS);
                     var lease = semaphore.acquire();
                     return new Held(
-                            () -> semaphore.returnLease(lease), (from, to) -> permits.add(from, to, 1, Holds.NO_TOKEN));
+                            () -> semaphore.returnLease(lease),
+                            (from, to) -> permits.add(from, to, 1, HoldHistory.NO_TOKEN));
                 }));
     }
 
     private Held writing(InterProcessMutex lock) throws Exception {
         lock.acquire();
-        return new Held(lock::release, (from, to) -> pages.add(from, to, READERS_MAX, Holds.NO_TOKEN));
+        return new Held(lock::release, (from, to) -> pages.add(from, to, READERS_MAX, HoldHistory.NO_TOKEN));
     }
 
     private Held downgrading(InterProcessReadWriteLock lock) throws Exception {
@@ -239,7 +241,7 @@ class MixedKindsIT {
         } finally {
             lock.writeLock().release();
         }
-        return new Held(lock.readLock()::release, (later, end) -> addDowngraded(from, to, end, Holds.NO_TOKEN));
+        return new Held(lock.readLock()::release, (later, end) -> addDowngraded(from, to, end, HoldHistory.NO_TOKEN));
     }
 
     private interface Release {
@@ -340,7 +342,8 @@ class MixedKindsIT {
         for (String queue : List.of("pages", "ink", "paper", "pool/locks", "pool/leases")) {
             Waiting.until(
                     "nobody is left in " + queue,
-                    () -> Stock.children(cluster.servers(), "/locks/" + queue).isEmpty());
+                    () -> StockClients.children(cluster.servers(), "/locks/" + queue)
+                            .isEmpty());
         }
         for (LockClient client : ours) {
             DSemaphore semaphore = client.semaphore("pool", PERMITS);

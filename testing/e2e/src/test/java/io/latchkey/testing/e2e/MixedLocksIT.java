@@ -23,10 +23,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** One lock, three kinds of clients: ours with and without our own requests, and Curator, on all of three servers. */
-@OnThreeServers
+@ThreeServerTestBase
 @Tag("e2e")
 class MixedLocksIT {
-    private static final int CURATORS_SESSION_MS = (int) Patient.SESSION.toMillis();
+    private static final int CURATORS_SESSION_MS = (int) TolerantClients.SESSION.toMillis();
 
     private Cluster cluster;
     private final List<Runner> runners = new ArrayList<>();
@@ -97,8 +97,9 @@ class MixedLocksIT {
         private final DLock lock;
 
         Ours(String servers, boolean stockProtocol) {
-            client = LockClient.connect(
-                    Patient.options(servers).stockProtocol(stockProtocol).build());
+            client = LockClient.connect(TolerantClients.options(servers)
+                    .stockProtocol(stockProtocol)
+                    .build());
             lock = client.lock("shared");
         }
 

@@ -56,7 +56,7 @@ class OtherLanguagesIT {
         String lock = "orders#42/ä b%3F?";
         String worker = language.program(0).replace("nightly-report", lock);
         String example = here(language.example(0)).replace("nightly-report", lock);
-        try (LockClient client = Patient.lockClient(cluster.server(1));
+        try (LockClient client = TolerantClients.lockClient(cluster.server(1));
                 LockLease java = client.lock(lock).acquire();
                 Program first = language.start(dir, "worker", worker, cluster.api(1));
                 Program second = language.start(dir, "example", example)) {
@@ -80,8 +80,8 @@ class OtherLanguagesIT {
             library.awaitSaid("has taken/2");
             worker.awaitSaid("has it");
             for (String queue : List.of("/locks/taken/1", "/locks/taken/2")) {
-                String entry = Stock.children(cluster.server(1), queue).get(0);
-                Stock.remove(cluster.server(1), queue + "/" + entry);
+                String entry = StockClients.children(cluster.server(1), queue).get(0);
+                StockClients.remove(cluster.server(1), queue + "/" + entry);
             }
             worker.tell("");
             worker.awaitSaid("lost it");
@@ -94,7 +94,7 @@ class OtherLanguagesIT {
     @EnumSource
     void followers_see_each_release_whole_also_after_the_server_was_away(Language language) throws Exception {
         String namespace = "followed-by-" + language;
-        try (ConfigClient client = Patient.configClient(cluster.server(1));
+        try (ConfigClient client = TolerantClients.configClient(cluster.server(1));
                 Program page = language.start(dir, "follower", language.program(1), cluster.api(1), namespace);
                 Program library = language.driver(dir, cluster.api(1), SESSION_SECONDS)) {
             library.tell("view " + namespace);
@@ -115,7 +115,7 @@ class OtherLanguagesIT {
             client.remove(namespace + "/host").toCompletableFuture().join();
             awaitValues(both, Map.of("größe/ä b", "host-19"));
             cluster.restart(1);
-            try (ZooKeeper stock = Stock.connect(cluster.server(1))) {
+            try (ZooKeeper stock = StockClients.connect(cluster.server(1))) {
                 byte[] picture = {(byte) 0xff, 0};
                 stock.create("/config/" + namespace + "/picture", picture, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
             }
@@ -130,7 +130,7 @@ class OtherLanguagesIT {
     void the_example_of_a_view_shows_what_is_published(Language language) throws Exception {
         String namespace = "shown-to-" + language;
         String example = here(language.example(1)).replace("\"orders\"", "\"" + namespace + "\"");
-        try (ConfigClient client = Patient.configClient(cluster.server(1));
+        try (ConfigClient client = TolerantClients.configClient(cluster.server(1));
                 Program follower = language.start(dir, "view", example)) {
             follower.awaitSaid("at most 20");
             client.publish(namespace + "/pool.max", "30").toCompletableFuture().join();

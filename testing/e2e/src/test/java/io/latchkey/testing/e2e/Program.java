@@ -86,7 +86,7 @@ final class Program implements AutoCloseable {
 
     /** Starts a class of the test's own class path. */
     static Program java(Path output, String mainClass, List<String> arguments) {
-        List<String> command = OwnClassPath.java(mainClass);
+        List<String> command = TestClassPath.java(mainClass);
         command.addAll(arguments);
         return start(output, command, Map.of());
     }
@@ -96,7 +96,7 @@ final class Program implements AutoCloseable {
         List<String> all = new ArrayList<>(List.of(arguments));
         all.addAll(List.of("--server", server));
         if (!all.contains("--session")) {
-            all.addAll(List.of("--session", String.valueOf(Patient.SESSION.toSeconds())));
+            all.addAll(List.of("--session", String.valueOf(TolerantClients.SESSION.toSeconds())));
         }
         return java(output, Samples.class.getName(), all);
     }
@@ -112,7 +112,7 @@ final class Program implements AutoCloseable {
         builder.environment().putAll(environment);
         try {
             Program program = new Program(builder.start(), output);
-            LastWords.remember(program);
+            FailureOutputExtension.remember(program);
             return program;
         } catch (IOException e) {
             throw new UncheckedIOException(e);

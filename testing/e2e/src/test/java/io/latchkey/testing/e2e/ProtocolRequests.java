@@ -1,7 +1,7 @@
 package io.latchkey.testing.e2e;
 
-import io.latchkey.protocol.Extension;
 import io.latchkey.protocol.OpCode;
+import io.latchkey.protocol.ProtocolExtension;
 import io.latchkey.testing.e2e.RequestType.Sample;
 import io.latchkey.zab.tree.CreateMode;
 import java.io.ByteArrayOutputStream;
@@ -42,7 +42,7 @@ final class ProtocolRequests {
                 .int64(0)
                 .text("\0".repeat(16))
                 .flag(false)
-                .ints(Extension.MAGIC, Extension.VERSION, 0);
+                .ints(ProtocolExtension.MAGIC, ProtocolExtension.VERSION, 0);
         ProtocolRequests auth = new ProtocolRequests()
                 .ints(AUTH_XID, OpCode.AUTH.type(), 0)
                 .text("digest")

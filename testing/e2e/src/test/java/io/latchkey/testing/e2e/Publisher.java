@@ -28,7 +28,7 @@ final class Publisher implements AutoCloseable {
     private volatile boolean ending;
 
     Publisher(String servers, String namespace) throws Exception {
-        this.client = Patient.configClient(servers);
+        this.client = TolerantClients.configClient(servers);
         this.namespace = namespace;
         publish(0);
         thread.start();

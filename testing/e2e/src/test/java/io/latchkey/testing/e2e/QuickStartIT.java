@@ -31,8 +31,9 @@ class QuickStartIT {
         }
         try (Cluster cluster = Cluster.started(dir, 1)) {
             Shell shell = new Shell(dir, cluster);
-            List<String> programs =
-                    Pages.blocks(PAGE).filter(block -> block.contains("report")).toList();
+            List<String> programs = ManualPages.blocks(PAGE)
+                    .filter(block -> block.contains("report"))
+                    .toList();
             assertThat(programs).hasSize(4);
             int workers = 2;
             for (String program : programs) {

@@ -41,7 +41,7 @@ class ReadmeIT {
     }
 
     private Program paste(String marker, Cluster cluster) {
-        String block = Pages.blocks(README)
+        String block = ManualPages.blocks(README)
                 .filter(text -> text.contains(marker))
                 .findFirst()
                 .orElseThrow();

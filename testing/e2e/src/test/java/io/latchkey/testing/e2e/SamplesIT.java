@@ -39,7 +39,7 @@ class SamplesIT {
     @BeforeAll
     static void start() {
         cluster = Cluster.started(dir, 1);
-        client = Patient.lockClient(cluster.server(1));
+        client = TolerantClients.lockClient(cluster.server(1));
     }
 
     @AfterAll

@@ -25,11 +25,11 @@ class ServerIT {
     void one_node_from_yaml_stops_cleanly_and_finds_its_data_again() throws Exception {
         try (Cluster cluster = Cluster.started(dir, 1)) {
             create(cluster.server(1), "/kept", "value");
-            SortedMap<String, String> before = Stock.tree(cluster.server(1));
+            SortedMap<String, String> before = StockClients.tree(cluster.server(1));
             cluster.program(1).terminate();
             assertThat(cluster.program(1).awaitEnd()).isIn(0, 143);
             cluster.startAll();
-            assertThat(Stock.tree(cluster.server(1))).isEqualTo(before);
+            assertThat(StockClients.tree(cluster.server(1))).isEqualTo(before);
         }
     }
 
@@ -88,12 +88,12 @@ class ServerIT {
             cluster.awaitServing();
             assertThat(cluster.leader()).isBetween(1, 3);
             create(cluster.server(1), "/everywhere", "value");
-            SortedMap<String, String> tree = Stock.tree(cluster.server(1));
+            SortedMap<String, String> tree = StockClients.tree(cluster.server(1));
             assertThat(tree).containsKey("/everywhere");
-            assertThat(Stock.tree(cluster.server(2))).isEqualTo(tree);
-            assertThat(Stock.tree(cluster.server(3))).isEqualTo(tree);
+            assertThat(StockClients.tree(cluster.server(2))).isEqualTo(tree);
+            assertThat(StockClients.tree(cluster.server(3))).isEqualTo(tree);
             assertThat(cluster.program(1).said()).contains("autopurge.purgeInterval");
-            try (ZooKeeper client = Stock.connect(cluster.server(2))) {
+            try (ZooKeeper client = StockClients.connect(cluster.server(2))) {
                 assertThat(new String(client.getConfig(false, null), StandardCharsets.UTF_8).lines())
                         .as("Curator takes its servers from there")
                         .contains(line(cluster, 1, electionPorts), line(cluster, 3, electionPorts));
@@ -126,7 +126,7 @@ class ServerIT {
     }
 
     private static void create(String server, String path, String value) throws Exception {
-        try (ZooKeeper client = Stock.connect(server)) {
+        try (ZooKeeper client = StockClients.connect(server)) {
             client.create(path, value.getBytes(StandardCharsets.UTF_8), Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
         }
     }

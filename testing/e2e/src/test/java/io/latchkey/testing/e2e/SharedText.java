@@ -59,13 +59,13 @@ interface SharedText {
             this.servers = servers;
             this.path = path;
             this.guarded = guarded;
-            client = Stock.connect(servers);
+            client = StockClients.connect(servers);
         }
 
         @Override
         public String read(LockLease lease) throws Exception {
             try {
-                Stock.sync(client);
+                StockClients.sync(client);
                 return new String(client.getData(path, false, null), StandardCharsets.UTF_8);
             } catch (KeeperException.SessionExpiredException e) {
                 reconnect();
@@ -75,7 +75,7 @@ interface SharedText {
 
         private void reconnect() throws Exception {
             client.close();
-            client = Stock.connect(servers);
+            client = StockClients.connect(servers);
         }
 
         @Override
@@ -124,7 +124,7 @@ interface SharedText {
         ConfigKey(String servers, String key) throws Exception {
             this.znode = new Znode(servers, "/config/" + key, false);
             this.key = key;
-            this.client = Patient.configClient(servers);
+            this.client = TolerantClients.configClient(servers);
         }
 
         @Override

@@ -24,13 +24,13 @@ record Shell(Path dir, Cluster cluster) {
     }
 
     /** A process of its own. */
-    Ended run(String... command) throws InterruptedException {
-        return Ended.alone(dir, arguments(command));
+    CommandResult run(String... command) throws InterruptedException {
+        return CommandResult.alone(dir, arguments(command));
     }
 
     /** The same without a process. */
-    Ended here(String... command) {
-        return Ended.here(arguments(command));
+    CommandResult here(String... command) {
+        return CommandResult.here(arguments(command));
     }
 
     /** With the server, and for those that hold something with a session that outlives a busy machine's pauses. */
@@ -43,7 +43,7 @@ record Shell(Path dir, Cluster cluster) {
         }
         arguments.addAll(options, List.of("--server", cluster.server(1)));
         if (!arguments.contains("--session")) {
-            arguments.addAll(options, List.of("--session", Patient.SESSION.toSeconds() + "s"));
+            arguments.addAll(options, List.of("--session", TolerantClients.SESSION.toSeconds() + "s"));
         }
         return arguments;
     }

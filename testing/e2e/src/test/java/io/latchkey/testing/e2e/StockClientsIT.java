@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What was written for ZooKeeper works as it is: Apache's client, Curator and zkCli, against three nodes. */
-@OnThreeServers
+@ThreeServerTestBase
 @Tag("e2e")
 class StockClientsIT {
     private static final long BOUND_SECONDS = Waiting.DEADLINE.toSeconds();
@@ -63,8 +63,8 @@ class StockClientsIT {
     @Test
     void apaches_client_writes_reads_watches_and_cleans_up() throws Exception {
         BlockingQueue<WatchedEvent> events = new LinkedBlockingQueue<>();
-        try (ZooKeeper one = Stock.connect(cluster.server(1));
-                ZooKeeper two = Stock.connect(cluster.server(2))) {
+        try (ZooKeeper one = StockClients.connect(cluster.server(1));
+                ZooKeeper two = StockClients.connect(cluster.server(2))) {
             one.create("/app", bytes("1"), Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
             two.sync("/", (code, path, context) -> {}, null);
             two.addWatch("/app", events::add, AddWatchMode.PERSISTENT_RECURSIVE);
@@ -92,10 +92,10 @@ class StockClientsIT {
     @Test
     void a_session_that_closes_takes_its_ephemerals_along_and_wakes_who_watched() throws Exception {
         BlockingQueue<WatchedEvent> events = new LinkedBlockingQueue<>();
-        try (ZooKeeper two = Stock.connect(cluster.server(3))) {
-            ZooKeeper one = Stock.connect(cluster.server(1));
+        try (ZooKeeper two = StockClients.connect(cluster.server(3))) {
+            ZooKeeper one = StockClients.connect(cluster.server(1));
             one.create("/mortal", null, Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
-            Stock.sync(two);
+            StockClients.sync(two);
             assertThat(two.exists("/mortal", events::add)).isNotNull();
             one.close();
             assertThat(next(events)).isEqualTo("NodeDeleted /mortal");
@@ -104,7 +104,7 @@ class StockClientsIT {
 
     @Test
     void a_failed_multi_changes_nothing() throws Exception {
-        try (ZooKeeper one = Stock.connect(cluster.server(1))) {
+        try (ZooKeeper one = StockClients.connect(cluster.server(1))) {
             Throwable refusal = null;
             try {
                 one.multi(List.of(

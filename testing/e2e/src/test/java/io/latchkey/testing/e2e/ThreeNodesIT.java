@@ -13,7 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** What nobody may lose: nodes are killed without warning while stock clients write on all of them. */
-@OnThreeServers
+@ThreeServerTestBase
 class ThreeNodesIT {
     private Cluster cluster;
 
@@ -110,7 +110,7 @@ class ThreeNodesIT {
             // readmitted: with one more away, its vote is needed
             int third = 6 - wiped - cluster.leader();
             cluster.kill(IntStream.of(third));
-            try (ZooKeeper client = Stock.connect(cluster.server(wiped))) {
+            try (ZooKeeper client = StockClients.connect(cluster.server(wiped))) {
                 client.setData("/disk-wiped", "after".getBytes(StandardCharsets.UTF_8), -1);
             }
         }
@@ -125,13 +125,13 @@ class ThreeNodesIT {
     }
 
     private void assertAllThere(Map<String, String> acknowledged) throws Exception {
-        WriteLoad.assertAllThere(acknowledged, Stock.tree(cluster.server(1)));
+        WriteLoad.assertAllThere(acknowledged, StockClients.tree(cluster.server(1)));
         for (int node = 2; node <= cluster.size(); node++) {
             String server = cluster.server(node);
             // what other tests left behind may be removed between one reading and the next
             Waiting.until(
                     "node " + node + " has the tree of node 1",
-                    () -> Stock.tree(server).equals(Stock.tree(cluster.server(1))));
+                    () -> StockClients.tree(server).equals(StockClients.tree(cluster.server(1))));
         }
     }
 }

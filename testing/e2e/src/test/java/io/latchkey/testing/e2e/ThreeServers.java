@@ -52,7 +52,7 @@ final class ThreeServers implements ParameterResolver {
                 .computeIfAbsent(Shared.class, key -> Shared.start(), Shared.class)
                 .cluster();
         cluster.startMissing();
-        cluster.nodes().mapToObj(cluster::program).forEach(LastWords::remember);
+        cluster.nodes().mapToObj(cluster::program).forEach(FailureOutputExtension::remember);
         return cluster;
     }
 }

@@ -38,7 +38,7 @@ final class WriteLoad implements AutoCloseable {
     private volatile boolean ending;
 
     WriteLoad(Cluster cluster, String name) throws Exception {
-        try (ZooKeeper client = Stock.connect(cluster.servers())) {
+        try (ZooKeeper client = StockClients.connect(cluster.servers())) {
             client.create("/" + name, null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
         }
         for (int node = 1; node <= cluster.size(); node++) {
@@ -54,7 +54,7 @@ final class WriteLoad implements AutoCloseable {
     private void write(String server, String prefix) {
         try {
             for (int count = 0; !ending; ) {
-                try (ZooKeeper client = Stock.connect(server)) {
+                try (ZooKeeper client = StockClients.connect(server)) {
                     count = writeUntilExpired(client, prefix, count);
                 }
             }
@@ -138,7 +138,7 @@ final class WriteLoad implements AutoCloseable {
         return acknowledged;
     }
 
-    /** What was acknowledged is in a tree as {@link Stock#tree} gives it. */
+    /** What was acknowledged is in a tree as {@link StockClients#tree} gives it. */
     static void assertAllThere(Map<String, String> acknowledged, SortedMap<String, String> tree) {
         acknowledged.forEach((path, text) -> assertThat(tree.get(path))
                 .as(path)

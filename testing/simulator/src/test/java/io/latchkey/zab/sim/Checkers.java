@@ -76,14 +76,14 @@ final class Checkers {
     private final Simulation sim;
     private final Verdict verdict;
     private final Deliveries deliveries;
-    private final Terms terms;
+    private final EpochHistory terms;
     private final long[] acked; // by the present disk of each node, and not truncated
     private final Map<String, Long> lost = new HashMap<>(); // of server and disk, what it had acknowledged
     private final int[] disks; // that each node has had
     private final long[][] durableEpochs; // of each node: accepted and current as seen last
     private final List<Map<Long, Long>> offered = new ArrayList<>(); // to each node: bond -> epoch in LEADERINFO
     private QuorumConfig config; // the last that was delivered
-    private final Sightings sightings;
+    private final RareStateDetector sightings;
     private final boolean[] prefixDue; // of each node: it serves anew since the last look at all that it holds
 
     Checkers(Simulation sim, int nodes, long epochStart) {
@@ -93,8 +93,8 @@ final class Checkers {
         disks = new int[nodes];
         verdict = new Verdict(sim.clock());
         deliveries = new Deliveries(verdict, nodes, epochStart);
-        terms = new Terms(verdict, deliveries);
-        sightings = new Sightings(sim);
+        terms = new EpochHistory(verdict, deliveries);
+        sightings = new RareStateDetector(sim);
         for (int i = 0; i < nodes; i++) {
             offered.add(new HashMap<>());
         }
@@ -106,7 +106,7 @@ final class Checkers {
         return deliveries;
     }
 
-    Sightings sightings() {
+    RareStateDetector sightings() {
         return sightings;
     }
 

@@ -4,9 +4,9 @@ import java.util.List;
 
 /** The client's end of its connections: what it hears. */
 interface ClientEnd {
-    Dice dice();
+    SimRandom dice();
 
-    Reading reading();
+    ReadSpeed reading();
 
     /** A frame is there: heard at once, unless the process stands still. */
     default void arrive(Runnable frame) {
@@ -27,7 +27,7 @@ interface ClientEnd {
     /** What has become of an entry in a queue that was made on this connection. */
     default void onEntry(SimConnection c, SimEntries.Status entry, long zxid) {}
 
-    void onRefused(SimConnection c, Refusal why);
+    void onRefused(SimConnection c, SessionRejection why);
 
     void onConnectionLost(SimConnection c);
 

@@ -25,13 +25,13 @@ final class ClientProcess implements Network {
     private static final int HOP_MAX_MS = 8;
 
     private final Simulation sim;
-    private final Dice dice;
-    private final Reading reading;
+    private final SimRandom dice;
+    private final ReadSpeed reading;
     private final SimProcess process;
     private final DriftingClock clock;
     private final Random random;
     private final ArrayDeque<Runnable> tasks = new ArrayDeque<>(); // of this turn
-    private final LockSightings sightings;
+    private final LockCoverage sightings;
     private final boolean reachesLeader;
     private List<SimNode> servers;
     private List<SimNode> cutFrom = List.of();
@@ -46,14 +46,14 @@ final class ClientProcess implements Network {
     private long lastSeq;
 
     /** @param reader its number among the slow and quick readers */
-    ClientProcess(Simulation sim, Dice dice, int reader) {
+    ClientProcess(Simulation sim, SimRandom dice, int reader) {
         this.sim = sim;
         this.dice = dice;
-        reading = Reading.of(sim, reader);
+        reading = ReadSpeed.of(sim, reader);
         process = new SimProcess(sim.clock());
         clock = new DriftingClock(sim.clock(), dice);
         random = new Random(dice.next());
-        sightings = new LockSightings(sim);
+        sightings = new LockCoverage(sim);
         reachesLeader = dice.oneIn(2);
         eventsPerLoss = dice.oneIn(4) ? 25 : 0;
         servers = sim.nodes();
@@ -63,11 +63,11 @@ final class ClientProcess implements Network {
         return sim;
     }
 
-    Dice dice() {
+    SimRandom dice() {
         return dice;
     }
 
-    Reading reading() {
+    ReadSpeed reading() {
         return reading;
     }
 
@@ -84,7 +84,7 @@ final class ClientProcess implements Network {
         return reachesLeader;
     }
 
-    LockSightings sightings() {
+    LockCoverage sightings() {
         return sightings;
     }
 

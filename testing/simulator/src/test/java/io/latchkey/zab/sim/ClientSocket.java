@@ -2,9 +2,9 @@ package io.latchkey.zab.sim;
 
 import io.latchkey.client.internal.net.Network.Connection;
 import io.latchkey.protocol.ErrorCode;
-import io.latchkey.protocol.Extension;
 import io.latchkey.protocol.FieldReader;
 import io.latchkey.protocol.OpCode;
+import io.latchkey.protocol.ProtocolExtension;
 import io.latchkey.protocol.Xid;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.Request;
@@ -103,8 +103,10 @@ final class ClientSocket implements Connection, ClientEnd {
         long id = in.readLong();
         byte[] password = in.readBuffer();
         in.readBool(); // read-only
-        boolean extended = in.remaining() > 0 && in.readInt() == Extension.MAGIC && in.readInt() >= EXTENSION_VERSION;
-        boolean seeksLeader = extended && (in.readInt() & Extension.SEEKS_LEADER) != 0 && process.reachesLeader();
+        boolean extended =
+                in.remaining() > 0 && in.readInt() == ProtocolExtension.MAGIC && in.readInt() >= EXTENSION_VERSION;
+        boolean seeksLeader =
+                extended && (in.readInt() & ProtocolExtension.SEEKS_LEADER) != 0 && process.reachesLeader();
         if (id == 0 || password == null) {
             id = (long) server().id() << 56 | process.sim().nextSession();
             password = new byte[PASSWORD_BYTES];
@@ -216,12 +218,12 @@ final class ClientSocket implements Connection, ClientEnd {
     // The server's side.
 
     @Override
-    public Dice dice() {
+    public SimRandom dice() {
         return process.dice();
     }
 
     @Override
-    public Reading reading() {
+    public ReadSpeed reading() {
         return process.reading();
     }
 
@@ -270,20 +272,20 @@ final class ClientSocket implements Connection, ClientEnd {
                 .buffer(password)
                 .bool(false);
         if (connected().extended) {
-            frame.int32(Extension.MAGIC).int32(EXTENSION_VERSION).int32(flags);
+            frame.int32(ProtocolExtension.MAGIC).int32(EXTENSION_VERSION).int32(flags);
         }
         return frame.toFrame();
     }
 
     @Override
-    public void onRefused(SimConnection c, Refusal why) {
-        process.sim().rareStates().sawIf(why == Refusal.LEADER_ELSEWHERE, RareState.CLIENT_SENT_AWAY);
-        if (why == Refusal.NOT_SERVING || (why == Refusal.BEHIND && !connected().extended)) {
+    public void onRefused(SimConnection c, SessionRejection why) {
+        process.sim().rareStates().sawIf(why == SessionRejection.LEADER_ELSEWHERE, RareState.CLIENT_SENT_AWAY);
+        if (why == SessionRejection.NOT_SERVING || (why == SessionRejection.BEHIND && !connected().extended)) {
             onConnectionLost(c);
         } else {
-            int flags = why == Refusal.BEHIND
-                    ? Extension.BEHIND
-                    : why == Refusal.LEADER_ELSEWHERE ? Extension.LEADER_ELSEWHERE : 0;
+            int flags = why == SessionRejection.BEHIND
+                    ? ProtocolExtension.BEHIND
+                    : why == SessionRejection.LEADER_ELSEWHERE ? ProtocolExtension.LEADER_ELSEWHERE : 0;
             reader.accept(answer(0, 0, new byte[PASSWORD_BYTES], flags));
         }
     }

@@ -14,7 +14,7 @@ final class Coverage {
     /** A follower's bond with a leader. */
     private record Bond(int leader, int follower, long number) {}
 
-    private final TreeMap<Cell, Long> cells = new TreeMap<>();
+    private final TreeMap<CoverageCell, Long> cells = new TreeMap<>();
     private final Map<Bond, Long> epochs = new HashMap<>(); // that the leader offered
     private final boolean on;
 
@@ -70,7 +70,7 @@ final class Coverage {
     /** @param epoch as {@link #epochOf} had it when the message was sent */
     void add(Message m, long epoch, Zab receiver) {
         if (on) {
-            cells.merge(Cell.of(m, epoch, receiver), 1L, Long::sum);
+            cells.merge(CoverageCell.of(m, epoch, receiver), 1L, Long::sum);
         }
     }
 
@@ -78,7 +78,7 @@ final class Coverage {
         other.cells.forEach((cell, times) -> cells.merge(cell, times, Long::sum));
     }
 
-    long times(Cell cell) {
+    long times(CoverageCell cell) {
         return cells.getOrDefault(cell, 0L);
     }
 }

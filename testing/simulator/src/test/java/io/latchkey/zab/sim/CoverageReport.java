@@ -19,10 +19,10 @@ final class CoverageReport {
         for (RareState state : RareState.values()) {
             out.printf("| %d | `%s` | %s |%n", states.times(state), state, state.what());
         }
-        List<Cell> legal = legal();
-        List<Cell> seen =
+        List<CoverageCell> legal = legal();
+        List<CoverageCell> seen =
                 legal.stream().filter(cell -> coverage.times(cell) > 0).toList();
-        for (Cell cell : Cell.all()) {
+        for (CoverageCell cell : CoverageCell.all()) {
             out.printf("%10d  %s%s%n", coverage.times(cell), cell, remark(cell));
         }
         out.printf(
@@ -30,12 +30,14 @@ final class CoverageReport {
                 seen.size(), legal.size(), 100.0 * seen.size() / legal.size());
     }
 
-    private static List<Cell> legal() {
-        return Cell.all().stream().filter(cell -> Legality.whyNot(cell) == null).toList();
+    private static List<CoverageCell> legal() {
+        return CoverageCell.all().stream()
+                .filter(cell -> CoverageRules.whyNot(cell) == null)
+                .toList();
     }
 
-    private static String remark(Cell cell) {
-        String whyNot = Legality.whyNot(cell);
+    private static String remark(CoverageCell cell) {
+        String whyNot = CoverageRules.whyNot(cell);
         return whyNot == null ? "" : ": can't be, for " + whyNot;
     }
 }

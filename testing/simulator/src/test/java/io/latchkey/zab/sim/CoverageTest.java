@@ -15,16 +15,16 @@ class CoverageTest {
         Coverage coverage = new Coverage(true);
         RareStates states = new RareStates();
         for (long seed = 1; seed <= SEEDS; seed++) {
-            Simulation run = new Simulation(new Setup(seed, 3, FaultProfile.STALE), PlantedMistake.NONE, true);
+            Simulation run = new Simulation(new Setup(seed, 3, FaultProfile.STALE), Mutation.NONE, true);
             run.run();
             coverage.addAll(run.coverage());
             states.addAll(run.rareStates());
         }
-        List<Cell> impossible = new ArrayList<>();
+        List<CoverageCell> impossible = new ArrayList<>();
         int legal = 0;
         int seen = 0;
-        for (Cell cell : Cell.all()) {
-            if (Legality.whyNot(cell) == null) {
+        for (CoverageCell cell : CoverageCell.all()) {
+            if (CoverageRules.whyNot(cell) == null) {
                 legal++;
                 seen += coverage.times(cell) > 0 ? 1 : 0;
             } else if (coverage.times(cell) > 0) {

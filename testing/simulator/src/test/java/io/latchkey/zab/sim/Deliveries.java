@@ -13,10 +13,10 @@ import java.util.List;
 final class Deliveries {
     private final Verdict verdict;
     private final long epochStart;
-    private final ByZxid<Proposal> proposed = new ByZxid<>();
+    private final ZxidMap<Proposal> proposed = new ZxidMap<>();
     private final List<Long> sequence = new ArrayList<>(); // zxids
     private final List<Long> digests = new ArrayList<>(); // of the tree after each, as who delivered it first has it
-    private final ByZxid<Integer> positions = new ByZxid<>(); // zxid -> how many of the sequence end with it
+    private final ZxidMap<Integer> positions = new ZxidMap<>(); // zxid -> how many of the sequence end with it
     private final int[] position; // of each node: how many of the sequence it has delivered
 
     /** @param epochStart the counter of an epoch's first transaction is one more */

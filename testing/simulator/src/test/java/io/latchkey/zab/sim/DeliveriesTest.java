@@ -18,7 +18,7 @@ class DeliveriesTest {
 
     private final Verdict verdict = new Verdict(new SimClock());
     private final Deliveries deliveries = new Deliveries(verdict, 2, 0);
-    private final Terms terms = new Terms(verdict, deliveries);
+    private final EpochHistory terms = new EpochHistory(verdict, deliveries);
     private final Set<Long> proposed = new HashSet<>();
 
     @Test

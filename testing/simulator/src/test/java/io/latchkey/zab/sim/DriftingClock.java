@@ -8,7 +8,7 @@ final class DriftingClock {
     private final long startUs;
     private final int ppm;
 
-    DriftingClock(SimClock clock, Dice dice) {
+    DriftingClock(SimClock clock, SimRandom dice) {
         this.clock = clock;
         startUs = dice.below(1 << 30);
         ppm = dice.between(-PPM_MAX, PPM_MAX);

@@ -7,11 +7,11 @@ final class DriftingTicks {
     private static final int DRIFT_MAX_US = SimNode.TICK_MS * 10;
     private static final int JITTER_MAX_MS = 2;
 
-    private final Dice dice;
+    private final SimRandom dice;
     private final long tickUs;
     private long dueUs;
 
-    DriftingTicks(Dice dice) {
+    DriftingTicks(SimRandom dice) {
         this.dice = dice;
         tickUs = SimNode.TICK_MS * 1_000L + dice.between(-DRIFT_MAX_US, DRIFT_MAX_US);
     }

@@ -12,9 +12,9 @@ final class FaultInjection {
 
     private final Simulation sim;
     private final FaultInjector injector;
-    private final Dice dice;
+    private final SimRandom dice;
 
-    FaultInjection(Simulation sim, FaultInjector injector, Dice dice) {
+    FaultInjection(Simulation sim, FaultInjector injector, SimRandom dice) {
         this.sim = sim;
         this.injector = injector;
         this.dice = dice;
@@ -28,7 +28,7 @@ final class FaultInjection {
         return sim.network();
     }
 
-    Dice dice() {
+    SimRandom dice() {
         return dice;
     }
 

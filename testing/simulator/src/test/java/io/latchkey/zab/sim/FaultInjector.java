@@ -25,7 +25,7 @@ final class FaultInjector {
         if (planned.fault().isBetweenNodes() && sim.nodes().size() == 1) {
             return;
         }
-        Dice dice = Dice.of(sim.setup().seed(), Dice.Of.FAULT, planned.dice());
+        SimRandom dice = SimRandom.of(sim.setup().seed(), SimRandom.Of.FAULT, planned.dice());
         planned.fault().inject(new FaultInjection(sim, this, dice));
     }
 

@@ -22,13 +22,13 @@ final class FinalChecks {
 
     private final Simulation sim;
     private final SimClock clock;
-    private final Dice dice;
+    private final SimRandom dice;
     private final Verdict verdict;
 
     FinalChecks(Simulation sim) {
         this.sim = sim;
         clock = sim.clock();
-        dice = Dice.of(sim.setup().seed(), Dice.Of.CALM, 0);
+        dice = SimRandom.of(sim.setup().seed(), SimRandom.Of.CALM, 0);
         verdict = new Verdict(clock);
     }
 

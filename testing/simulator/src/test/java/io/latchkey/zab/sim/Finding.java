@@ -1,7 +1,7 @@
 package io.latchkey.zab.sim;
 
-import io.latchkey.zab.core.InvariantViolation;
-import io.latchkey.zab.tree.Inconsistency;
+import io.latchkey.zab.core.InvariantViolationError;
+import io.latchkey.zab.tree.InconsistentStateException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +21,7 @@ record Finding(Kind kind, String by, String what, long atMs) {
     }
 
     /** Runs a plan to its end, or to what is wrong with it; null if nothing is. */
-    static @Nullable Finding of(Plan plan, Supplier<PlantedMistake> mistake) {
+    static @Nullable Finding of(Plan plan, Supplier<Mutation> mistake) {
         Simulation simulation = new Simulation(plan, mistake.get(), false);
         try {
             simulation.run();
@@ -35,7 +35,7 @@ record Finding(Kind kind, String by, String what, long atMs) {
         String what = String.valueOf(e.getMessage());
         if (e instanceof SimFailure failure) {
             return new Finding(Kind.CHECKER, failure.checker(), what, atMs);
-        } else if (e instanceof InvariantViolation || e instanceof Inconsistency) {
+        } else if (e instanceof InvariantViolationError || e instanceof InconsistentStateException) {
             return new Finding(Kind.INVARIANT, what, what, atMs);
         }
         return new Finding(Kind.ERROR, e.getClass().getSimpleName(), what, atMs);

@@ -20,13 +20,13 @@ final class GuardedWrite {
     private static final int PAUSE_MAX_MS = 300;
 
     private final ClientProcess process;
-    private final Dice dice;
+    private final SimRandom dice;
     private final Supplier<@Nullable ConfigClient> config;
     private final LockLease lease;
     private int times;
 
     /** @param config the client's at that time; null while it has none */
-    GuardedWrite(ClientProcess process, Dice dice, Supplier<@Nullable ConfigClient> config, LockLease lease) {
+    GuardedWrite(ClientProcess process, SimRandom dice, Supplier<@Nullable ConfigClient> config, LockLease lease) {
         this.process = process;
         this.dice = dice;
         this.config = config;

@@ -11,13 +11,13 @@ final class KeyPublishing {
     private static final String KEY = "shared/key";
 
     private final ClientProcess process;
-    private final Dice dice;
+    private final SimRandom dice;
     private final int number;
     private @Nullable Integer seen;
     private int published;
 
     /** @param number of the client */
-    KeyPublishing(ClientProcess process, Dice dice, int number) {
+    KeyPublishing(ClientProcess process, SimRandom dice, int number) {
         this.process = process;
         this.dice = dice;
         this.number = number;

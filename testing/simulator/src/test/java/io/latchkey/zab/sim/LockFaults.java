@@ -8,7 +8,7 @@ final class LockFaults {
     private LockFaults() {}
 
     /** When it is done, in a run in which clients take locks. */
-    static List<PlannedFault> plannedFaults(Dice dice, int faultMs) {
+    static List<PlannedFault> plannedFaults(SimRandom dice, int faultMs) {
         List<PlannedFault> plannedFaults = new ArrayList<>();
         if (dice.oneIn(2)) {
             int everyMs = dice.between(1_000, 4_000);

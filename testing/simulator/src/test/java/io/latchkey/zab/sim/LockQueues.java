@@ -153,7 +153,7 @@ final class LockQueues {
 
     /** Any entry of a session; of each queue the first is as likely as all others. Null if there is none. */
     @Nullable
-    Entry any(Dice dice) {
+    Entry any(SimRandom dice) {
         List<Entry> candidates = new ArrayList<>();
         for (TreeMap<Long, Entry> queue : queues.values()) {
             List<Entry> entries = queue.values().stream()

@@ -8,12 +8,12 @@ final class LockUse {
     private static final int LONG_EVERY = 15; // holds
 
     private final SimLocker owner;
-    private final Dice dice;
+    private final SimRandom dice;
     private final int holdMaxMs;
     private boolean ended;
     private boolean holdsOn;
 
-    LockUse(SimLocker owner, Dice dice, int holdMaxMs) {
+    LockUse(SimLocker owner, SimRandom dice, int holdMaxMs) {
         this.owner = owner;
         this.dice = dice;
         this.holdMaxMs = holdMaxMs;

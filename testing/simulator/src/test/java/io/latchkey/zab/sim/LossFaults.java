@@ -13,7 +13,7 @@ final class LossFaults {
 
     /** When it is done, in a run that is drawn for it. */
     static List<PlannedFault> plannedFaults(long seed, int faultMs) {
-        Dice dice = Dice.of(seed, Dice.Of.LOSSES, -1);
+        SimRandom dice = SimRandom.of(seed, SimRandom.Of.LOSSES, -1);
         List<PlannedFault> plannedFaults = new ArrayList<>();
         if (dice.oneIn(RUNS)) {
             for (int i = dice.between(1, 3); i > 0; i--) {

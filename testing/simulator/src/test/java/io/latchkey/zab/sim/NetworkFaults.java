@@ -123,7 +123,7 @@ final class NetworkFaults {
     }
 
     static void muteInSync(FaultInjection s) {
-        Moment moment = s.dice().of(Moment.OF_SPEECH);
+        FaultWindow moment = s.dice().of(FaultWindow.OF_SPEECH);
         int whileMs = s.dice().between(1_000, 6_000);
         s.whenSoon(
                 moment::isNow,

@@ -12,11 +12,11 @@ final class PermitMax {
     private static final int EVERY = 60; // actions
 
     private final ClientProcess process;
-    private final Dice dice;
+    private final SimRandom dice;
     private boolean changed;
     private boolean writing;
 
-    PermitMax(ClientProcess process, Dice dice) {
+    PermitMax(ClientProcess process, SimRandom dice) {
         this.process = process;
         this.dice = dice;
     }

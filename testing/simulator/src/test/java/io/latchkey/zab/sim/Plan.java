@@ -31,7 +31,7 @@ record Plan(
     }
 
     static Plan of(Setup setup) {
-        Dice dice = Dice.of(setup.seed(), Dice.Of.FAULTS, 0);
+        SimRandom dice = SimRandom.of(setup.seed(), SimRandom.Of.FAULTS, 0);
         FaultProfile profile = setup.profile();
         int faultMs = dice.between(3_000, 15_000);
         List<Integer> clients = IntStream.range(0, dice.between(3, 12)).boxed().toList();
@@ -45,12 +45,12 @@ record Plan(
         plannedFaults.addAll(LossFaults.plannedFaults(setup.seed(), faultMs));
         plannedFaults.sort(Comparator.comparingInt(PlannedFault::atMs));
         Plan plan = new Plan(setup, faultMs, plannedFaults, clients, List.of(), Integer.MAX_VALUE);
-        Dice ofLocks = Dice.of(setup.seed(), Dice.Of.LOCKS, SimLocker.OF_ALL);
+        SimRandom ofLocks = SimRandom.of(setup.seed(), SimRandom.Of.LOCKS, SimLocker.OF_ALL);
         boolean locked = ofLocks.oneIn(LOCKED_EVERY);
         return locked ? plan.locked(ofLocks, ofLocks.oneIn(10) ? SimLocker.BUSY : 0, ofLocks.between(2, 4)) : plan;
     }
 
-    private Plan locked(Dice dice, int first, int count) {
+    private Plan locked(SimRandom dice, int first, int count) {
         List<PlannedFault> more = new ArrayList<>(plannedFaults);
         more.addAll(LockFaults.plannedFaults(dice, faultMs));
         more.sort(Comparator.comparingInt(PlannedFault::atMs));
@@ -63,7 +63,7 @@ record Plan(
 
     /** The same, with more clients that take locks, as often as they can; in half of the runs faults hit only them. */
     Plan locked() {
-        Dice dice = Dice.of(setup.seed(), Dice.Of.LOCKS, SimLocker.OF_ALL);
+        SimRandom dice = SimRandom.of(setup.seed(), SimRandom.Of.LOCKS, SimLocker.OF_ALL);
         boolean onlyLockers = dice.oneIn(2);
         List<PlannedFault> others = plannedFaults.stream()
                 .filter(planned -> !onlyLockers && !planned.fault().isForLocks())
@@ -72,7 +72,7 @@ record Plan(
     }
 
     /** About half of them, at least one: what never happens in a run makes room for what does. */
-    private static List<Fault> someOf(List<Fault> all, Dice dice) {
+    private static List<Fault> someOf(List<Fault> all, SimRandom dice) {
         List<Fault> some = new ArrayList<>();
         for (Fault fault : all) {
             if (dice.oneIn(2)) {

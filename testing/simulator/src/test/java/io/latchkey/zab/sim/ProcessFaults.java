@@ -77,7 +77,8 @@ final class ProcessFaults {
 
     static void crashInWrite(FaultInjection s) {
         s.whenSoon(
-                s.dice().of(Moment.OF_WRITING)::isNow, node -> s.later(s.dice().between(0, 8), () -> s.crash(node)));
+                s.dice().of(FaultWindow.OF_WRITING)::isNow,
+                node -> s.later(s.dice().between(0, 8), () -> s.crash(node)));
     }
 
     static void powerCut(FaultInjection s) {

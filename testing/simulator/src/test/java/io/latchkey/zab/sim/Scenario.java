@@ -19,7 +19,7 @@ final class Scenario {
 
     private final Simulation sim;
 
-    private Scenario(Setup setup, PlantedMistake mistake) {
+    private Scenario(Setup setup, Mutation mistake) {
         Plan plan = new Plan(setup, 0, List.of(), List.of(0, 1, 2, 3, 4, 5), List.of(), Integer.MAX_VALUE);
         sim = new Simulation(plan, mistake, false);
         sim.start();
@@ -28,19 +28,19 @@ final class Scenario {
     }
 
     /** The story ends well, and with the mistake it does not: a checker, or an invariant that says so, tells. */
-    static void holds(Consumer<Scenario> story, PlantedMistakes mistake, String... by) {
+    static void holds(Consumer<Scenario> story, Mutations mistake, String... by) {
         holds(new Setup(1, 3, FaultProfile.MIXED), story, mistake, by);
     }
 
-    static void holds(Setup setup, Consumer<Scenario> story, PlantedMistakes mistake, String... by) {
+    static void holds(Setup setup, Consumer<Scenario> story, Mutations mistake, String... by) {
         holds(setup, story, mistake::plant, by);
     }
 
-    static void holds(Setup setup, Consumer<Scenario> story, Supplier<PlantedMistake> mistake, String... by) {
+    static void holds(Setup setup, Consumer<Scenario> story, Supplier<Mutation> mistake, String... by) {
         boolean told = false;
         for (int i = 0; i < SEEDS_MIN || (i < SEEDS_MAX && !told); i++) {
             long seed = setup.seed() + i;
-            Finding without = play(setup.withSeed(seed), story, PlantedMistake.NONE);
+            Finding without = play(setup.withSeed(seed), story, Mutation.NONE);
             if (without != null) {
                 throw new AssertionError("seed " + seed + " without the mistake: " + without);
             }
@@ -56,7 +56,7 @@ final class Scenario {
     }
 
     /** Null if it ends well. */
-    private static @Nullable Finding play(Setup setup, Consumer<Scenario> story, PlantedMistake mistake) {
+    private static @Nullable Finding play(Setup setup, Consumer<Scenario> story, Mutation mistake) {
         Scenario scenario;
         try {
             scenario = new Scenario(setup, mistake);
@@ -110,7 +110,7 @@ final class Scenario {
     }
 
     /** Waits for a moment in the life of a node. */
-    void until(Moment moment, SimNode node) {
+    void until(FaultWindow moment, SimNode node) {
         until(() -> node.isUp() && moment.isNow(node));
     }
 

@@ -14,10 +14,10 @@ final class Shrinker {
     private static final int RUNS_MAX = 1_500;
     private static final int ROUNDS_MAX = 3;
 
-    private final Supplier<PlantedMistake> mistake;
+    private final Supplier<Mutation> mistake;
     private int runs;
 
-    Shrinker(Supplier<PlantedMistake> mistake) {
+    Shrinker(Supplier<Mutation> mistake) {
         this.mistake = mistake;
     }
 

@@ -9,8 +9,8 @@ import org.junit.jupiter.api.Test;
 class ShrinkerTest {
     @Test
     void a_planted_fault_leaves_a_plan_of_a_few_blows_that_fails_in_the_same_way() {
-        PlantedMistakes mistake = PlantedMistakes.OLD_SESSION_DEADLINES;
-        MistakeHunt.Kill kill = MistakeHunt.hunt(mistake, 1, 50);
+        Mutations mistake = Mutations.OLD_SESSION_DEADLINES;
+        MutationRunner.Kill kill = MutationRunner.hunt(mistake, 1, 50);
         assertThat(kill).isNotNull();
         Plan whole = mistake.plan(kill.seed());
         Shrinker.Failing smallest = new Shrinker(mistake::plant).shrink(whole);
@@ -25,14 +25,14 @@ class ShrinkerTest {
         assertThat(smallest.plan().operationsMax()).isLessThan(100);
         assertThat(smallest.plan().setup().nodes()).isEqualTo(3);
         assertThat(Finding.of(smallest.plan(), mistake::plant)).isEqualTo(smallest.finding());
-        assertThat(Finding.of(smallest.plan(), () -> PlantedMistake.NONE))
+        assertThat(Finding.of(smallest.plan(), () -> Mutation.NONE))
                 .as("without the mistake")
                 .isNull();
     }
 
     @Test
     void what_does_not_fail_is_left_alone() {
-        assertThat(new Shrinker(() -> PlantedMistake.NONE).shrink(Plan.of(Setup.of(1))))
+        assertThat(new Shrinker(() -> Mutation.NONE).shrink(Plan.of(Setup.of(1))))
                 .isNull();
     }
 

@@ -25,10 +25,10 @@ final class SimClient implements ClientEnd {
 
     private final Simulation sim;
     private final SimClock clock;
-    private final Dice dice;
-    private final Reading reading;
+    private final SimRandom dice;
+    private final ReadSpeed reading;
     private final ClientWatches watches;
-    private final Dice ofRecursive;
+    private final SimRandom ofRecursive;
     private final boolean watchesBelow;
     private final int everyMs;
     private final int timeoutMs;
@@ -51,22 +51,23 @@ final class SimClient implements ClientEnd {
         this.sim = sim;
         clock = sim.clock();
         servers = sim.nodes();
-        dice = Dice.of(sim.setup().seed(), Dice.Of.CLIENT, number);
-        reading = Reading.of(sim, number);
+        dice = SimRandom.of(sim.setup().seed(), SimRandom.Of.CLIENT, number);
+        reading = ReadSpeed.of(sim, number);
         watches = sim.clients().newWatches();
-        ofRecursive = Dice.of(sim.setup().seed(), Dice.Of.RECURSIVE, number);
-        watchesBelow = Dice.of(sim.setup().seed(), Dice.Of.RECURSIVE, OF_ALL).oneIn(2) && ofRecursive.oneIn(2);
+        ofRecursive = SimRandom.of(sim.setup().seed(), SimRandom.Of.RECURSIVE, number);
+        watchesBelow =
+                SimRandom.of(sim.setup().seed(), SimRandom.Of.RECURSIVE, OF_ALL).oneIn(2) && ofRecursive.oneIn(2);
         everyMs = dice.between(20, 300);
         timeoutMs = dice.between(400, 3000);
     }
 
     @Override
-    public Dice dice() {
+    public SimRandom dice() {
         return dice;
     }
 
     @Override
-    public Reading reading() {
+    public ReadSpeed reading() {
         return reading;
     }
 
@@ -227,10 +228,10 @@ final class SimClient implements ClientEnd {
     }
 
     @Override
-    public void onRefused(SimConnection c, Refusal why) {
+    public void onRefused(SimConnection c, SessionRejection why) {
         if (connection == c) {
             onConnectionLost(c);
-            if (why == Refusal.EXPIRED) {
+            if (why == SessionRejection.EXPIRED) {
                 newSession();
             }
         }

@@ -20,7 +20,7 @@ final class SimConnection {
     private final ArrayDeque<Op> unanswered = new ArrayDeque<>(); // at the server, in order
     private final ArrayDeque<Op> held = new ArrayDeque<>(); // at the server, behind a sync
     private final ArrayDeque<Runnable> notTaken = new ArrayDeque<>(); // by the server, while the client reads nothing
-    private final Unread unread = new Unread(); // at the server
+    private final UnreadOutput unread = new UnreadOutput(); // at the server
     private boolean serverOpen = true;
     private boolean clientOpen = true;
     private final SimWatches watches = new SimWatches(); // at the server
@@ -159,7 +159,7 @@ final class SimConnection {
         toClient(() -> client.onAttached(this, id, zxid));
     }
 
-    void refused(Refusal why) {
+    void refused(SessionRejection why) {
         serverOpen = false;
         toClient(() -> client.onRefused(this, why));
     }

@@ -5,7 +5,7 @@ import io.latchkey.zab.core.DurableState;
 import io.latchkey.zab.core.Proposal;
 import io.latchkey.zab.core.QuorumConfig;
 import io.latchkey.zab.core.Zxid;
-import io.latchkey.zab.sim.PlantedMistake.WriteKind;
+import io.latchkey.zab.sim.Mutation.WriteKind;
 import io.latchkey.zab.storage.JournalBytes;
 import io.latchkey.zab.tree.DataTree;
 import java.util.ArrayList;
@@ -58,7 +58,7 @@ final class SimDisk {
     private boolean newestSnapshotIsDamaged;
     private @Nullable Named named;
 
-    SimDisk(SimClock clock, Dice dice, @Nullable SimSectors sectors) {
+    SimDisk(SimClock clock, SimRandom dice, @Nullable SimSectors sectors) {
         this.clock = clock;
         this.sectors = sectors;
         queue = new SimDiskQueue(this, clock, dice, sectors);
@@ -125,7 +125,7 @@ final class SimDisk {
      *
      * @return false if there is nothing to damage
      */
-    boolean damage(Dice dice) {
+    boolean damage(SimRandom dice) {
         if (dice.oneIn(3) && !snapshots.isEmpty()) {
             newestSnapshotIsDamaged = true;
             return true;

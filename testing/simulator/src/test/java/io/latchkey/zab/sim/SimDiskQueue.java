@@ -1,6 +1,6 @@
 package io.latchkey.zab.sim;
 
-import io.latchkey.zab.sim.PlantedMistake.WriteKind;
+import io.latchkey.zab.sim.Mutation.WriteKind;
 import io.latchkey.zab.storage.Journal.JournalRecord;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -21,7 +21,7 @@ final class SimDiskQueue {
 
     private final SimDisk disk;
     private final SimClock clock;
-    private final Dice dice;
+    private final SimRandom dice;
     private final @Nullable SimSectors sectors;
     private final ArrayDeque<Write> pending = new ArrayDeque<>();
     private final ArrayDeque<Write> late = new ArrayDeque<>();
@@ -35,7 +35,7 @@ final class SimDiskQueue {
     private int slowness = 1;
     private int syncMaxMs = 10;
 
-    SimDiskQueue(SimDisk disk, SimClock clock, Dice dice, @Nullable SimSectors sectors) {
+    SimDiskQueue(SimDisk disk, SimClock clock, SimRandom dice, @Nullable SimSectors sectors) {
         this.disk = disk;
         this.clock = clock;
         this.dice = dice;

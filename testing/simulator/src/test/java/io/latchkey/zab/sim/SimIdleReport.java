@@ -18,7 +18,7 @@ final class SimIdleReport {
     private final Map<Integer, Message.CommitIfDurable> ifDurable = new TreeMap<>();
 
     /** @param out sends to a server */
-    SimIdleReport(Dice dice, BiConsumer<Integer, Message> out) {
+    SimIdleReport(SimRandom dice, BiConsumer<Integer, Message> out) {
         waits = dice.oneIn(3);
         this.out = out;
     }

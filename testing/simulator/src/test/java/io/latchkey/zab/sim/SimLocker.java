@@ -47,7 +47,7 @@ final class SimLocker {
 
     private final Simulation sim;
     private final int number;
-    private final Dice dice;
+    private final SimRandom dice;
     private final ClientProcess process;
     private final boolean asksServers;
     private final int timeoutMs;
@@ -73,7 +73,7 @@ final class SimLocker {
         this.sim = sim;
         this.number = number;
         boolean busy = number >= BUSY;
-        dice = Dice.of(sim.setup().seed(), Dice.Of.LOCKS, number);
+        dice = SimRandom.of(sim.setup().seed(), SimRandom.Of.LOCKS, number);
         process = new ClientProcess(sim, dice, READERS + number);
         holdsSilently = sim.setup().seed() % KINDS == SILENT;
         int drawnMs = dice.between(TIMEOUT_MIN_MS, 4_000);

@@ -49,7 +49,7 @@ public final class SimMain {
             return 0;
         }
         if (arguments.mistakes()) {
-            return MistakeHunt.huntAll((int) Math.min(arguments.seeds(), FAULT_SEEDS_MAX), out) ? 0 : 1;
+            return MutationRunner.huntAll((int) Math.min(arguments.seeds(), FAULT_SEEDS_MAX), out) ? 0 : 1;
         }
         return new SimMain(arguments, out).runAll();
     }
@@ -76,7 +76,7 @@ public final class SimMain {
     }
 
     private void runOne(Setup setup) {
-        Simulation simulation = new Simulation(arguments.plan(setup), PlantedMistake.NONE, arguments.coverage());
+        Simulation simulation = new Simulation(arguments.plan(setup), Mutation.NONE, arguments.coverage());
         try {
             SimStats stats = simulation.run();
             if (arguments.seeds() > 1 && setup.seed() % TWICE_EVERY == 0) {
@@ -89,7 +89,7 @@ public final class SimMain {
     }
 
     private void runAgain(Setup setup, long trace) {
-        Simulation again = new Simulation(arguments.plan(setup), PlantedMistake.NONE, false);
+        Simulation again = new Simulation(arguments.plan(setup), Mutation.NONE, false);
         again.run();
         if (again.trace() != trace) {
             throw new SimFailure("Determinism", "the same seed gave another run");
@@ -130,7 +130,7 @@ public final class SimMain {
     }
 
     private void shrink(Setup setup) {
-        Shrinker shrinker = new Shrinker(() -> PlantedMistake.NONE);
+        Shrinker shrinker = new Shrinker(() -> Mutation.NONE);
         Shrinker.Failing smallest = shrinker.shrink(arguments.plan(setup));
         if (smallest == null) {
             out.println("it does not fail again"); // two runs of a seed differ: that is the failure

@@ -37,9 +37,9 @@ final class SimNetwork {
         long dying = NO_LINK; // the link that was reset last; what is under way on it arrives
         long dyingUntil; // until then
 
-        final Dice dice;
+        final SimRandom dice;
 
-        Way(int from, int to, Dice dice) {
+        Way(int from, int to, SimRandom dice) {
             this.from = from;
             this.to = to;
             this.dice = dice;
@@ -71,7 +71,7 @@ final class SimNetwork {
         cut = new boolean[n][n];
         for (int a = 0; a < n; a++) {
             for (int b = 0; b < n; b++) {
-                ways[a][b] = new Way(a, b, Dice.of(seed, Dice.Of.NETWORK, a * 16L + b));
+                ways[a][b] = new Way(a, b, SimRandom.of(seed, SimRandom.Of.NETWORK, a * 16L + b));
             }
         }
     }

@@ -1,13 +1,13 @@
 package io.latchkey.zab.sim;
 
 import io.latchkey.zab.codec.QuorumNode;
-import io.latchkey.zab.core.Image;
 import io.latchkey.zab.core.Message;
 import io.latchkey.zab.core.Outbox.Effects;
 import io.latchkey.zab.core.Phase;
 import io.latchkey.zab.core.Proposal;
 import io.latchkey.zab.core.QuorumConfig;
 import io.latchkey.zab.core.Role;
+import io.latchkey.zab.core.SnapshotHandle;
 import io.latchkey.zab.core.Zab;
 import io.latchkey.zab.core.ZabConfig;
 import io.latchkey.zab.tree.DataTree;
@@ -21,7 +21,7 @@ final class SimNode implements Effects, SimNetwork.End, SimDisk.Listener {
     private final Simulation sim;
     private final int index;
     private final ZabConfig config;
-    private final Dice dice;
+    private final SimRandom dice;
     private final WallClock wallClock;
     private final SimDisk disk;
     private final SimLinks links;
@@ -48,10 +48,11 @@ final class SimNode implements Effects, SimNetwork.End, SimDisk.Listener {
         this.sim = sim;
         this.index = index;
         this.config = config;
-        dice = Dice.of(sim.setup().seed(), Dice.Of.NODE, index);
+        dice = SimRandom.of(sim.setup().seed(), SimRandom.Of.NODE, index);
         wallClock = new WallClock(sim.clock(), dice);
         ticks = new DriftingTicks(dice);
-        disk = new SimDisk(sim.clock(), Dice.of(sim.setup().seed(), Dice.Of.DISK, index), SimSectors.of(sim, index));
+        disk = new SimDisk(
+                sim.clock(), SimRandom.of(sim.setup().seed(), SimRandom.Of.DISK, index), SimSectors.of(sim, index));
         program = sim.versions().first();
         disk.setProgram(program);
         service = new SimService(sim, this);
@@ -59,7 +60,7 @@ final class SimNode implements Effects, SimNetwork.End, SimDisk.Listener {
         snapshots = new SimSnapshots(sim, this, dice);
         writes = new SimWrites(sim, this);
         links = new SimLinks(sim, this, nodes);
-        idleReport = new SimIdleReport(Dice.of(sim.setup().seed(), Dice.Of.PATIENCE, index), links::send);
+        idleReport = new SimIdleReport(SimRandom.of(sim.setup().seed(), SimRandom.Of.PATIENCE, index), links::send);
     }
 
     Simulation sim() {
@@ -189,7 +190,7 @@ final class SimNode implements Effects, SimNetwork.End, SimDisk.Listener {
     }
 
     void crash() {
-        Sightings sightings = sim.checkers().sightings();
+        RareStateDetector sightings = sim.checkers().sightings();
         sightings.onDies(this, effectsUntilCrash == 0, !ticked);
         zab = null;
         life++;
@@ -386,7 +387,7 @@ final class SimNode implements Effects, SimNetwork.End, SimDisk.Listener {
     }
 
     @Override
-    public void install(long ticket, long zxid, Image image) {
+    public void install(long ticket, long zxid, SnapshotHandle image) {
         if (alive()) {
             writes.install(ticket, zxid, image);
         }
@@ -443,7 +444,7 @@ final class SimNode implements Effects, SimNetwork.End, SimDisk.Listener {
     }
 
     @Override
-    public void restore(long zxid, Image image) {
+    public void restore(long zxid, SnapshotHandle image) {
         if (alive()) {
             deliverAll();
             tree = Snapshots.tree(image);

@@ -2,7 +2,7 @@ package io.latchkey.zab.sim;
 
 import io.latchkey.zab.core.History;
 import io.latchkey.zab.core.Proposal;
-import io.latchkey.zab.runtime.recovery.ProposalQuestions;
+import io.latchkey.zab.runtime.recovery.ProposalFetchRound;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -15,13 +15,13 @@ final class SimRepair {
 
     private final Simulation sim;
     private final SimNode node;
-    private final Dice dice;
+    private final SimRandom dice;
     private boolean asking;
 
     SimRepair(Simulation sim, SimNode node) {
         this.sim = sim;
         this.node = node;
-        dice = Dice.of(sim.setup().seed(), Dice.Of.LOSSES, node.index());
+        dice = SimRandom.of(sim.setup().seed(), SimRandom.Of.LOSSES, node.index());
     }
 
     /** True if the node can't start yet; it will when it can. */
@@ -42,7 +42,7 @@ final class SimRepair {
 
     private void ask() {
         SimLostRecords losses = node.disk().losses();
-        ProposalQuestions round = new ProposalQuestions(losses.zxids());
+        ProposalFetchRound round = new ProposalFetchRound(losses.zxids());
         for (SimNode peer : sim.nodes()) {
             if (peer != node && (peer.isUp() || peer.repair().asking)) {
                 round.ask(peer.id(), peer.repair().has(), peer.isServing());

@@ -4,7 +4,7 @@ import io.latchkey.zab.codec.FormatException;
 import io.latchkey.zab.codec.TreeVersions;
 import io.latchkey.zab.core.DurableState;
 import io.latchkey.zab.core.Proposal;
-import io.latchkey.zab.storage.Corruption;
+import io.latchkey.zab.storage.CorruptDataException;
 import io.latchkey.zab.storage.Journal.JournalRecord;
 import io.latchkey.zab.storage.JournalBytes;
 import io.latchkey.zab.tree.DataTree;
@@ -37,7 +37,7 @@ final class SimSectors {
     private static final int SECTOR_BYTES = 512;
     private static final int SMALL_SECTOR_BYTES = 64; // to records here what 512 are to those of the world
 
-    private final Dice dice;
+    private final SimRandom dice;
     private final JournalBytes.Mistake mistake;
     private final int sectorBytes;
     private final int segmentBytes;
@@ -45,7 +45,7 @@ final class SimSectors {
     private final TreeMap<Long, Written> snapshots = new TreeMap<>();
     private JournalBytes journal;
 
-    private SimSectors(Dice dice, JournalBytes.Mistake mistake, boolean keepsSnapshots) {
+    private SimSectors(SimRandom dice, JournalBytes.Mistake mistake, boolean keepsSnapshots) {
         this.keepsSnapshots = keepsSnapshots;
         this.dice = dice;
         this.mistake = mistake;
@@ -57,11 +57,14 @@ final class SimSectors {
     /** The sectors of a node's disk, in a part of the runs; of those with a mistake, only if it is one in here. */
     static @Nullable SimSectors of(Simulation sim, int node) {
         JournalBytes.Mistake mistake = sim.mistake().journalMistake();
-        boolean other = sim.mistake() != PlantedMistake.NONE && mistake == JournalBytes.Mistake.NONE;
+        boolean other = sim.mistake() != Mutation.NONE && mistake == JournalBytes.Mistake.NONE;
         long seed = sim.setup().seed();
         boolean mixed = sim.versions().areMixed();
-        return mixed || (!other && Dice.of(seed, Dice.Of.SECTORS, OF_ALL).oneIn(4))
-                ? new SimSectors(Dice.of(seed, Dice.Of.SECTORS, node), mistake, mixed)
+        return mixed
+                        || (!other
+                                && SimRandom.of(seed, SimRandom.Of.SECTORS, OF_ALL)
+                                        .oneIn(4))
+                ? new SimSectors(SimRandom.of(seed, SimRandom.Of.SECTORS, node), mistake, mixed)
                 : null;
     }
 
@@ -117,7 +120,7 @@ final class SimSectors {
             }
             journal.open(program.reads(), program.writes(), snapshot);
             return Found.SOUND;
-        } catch (Corruption e) {
+        } catch (CorruptDataException e) {
             if (!journal.isDamaged()) {
                 throw new SimFailure("Recovery", "a disk that is sound is refused: " + e.getMessage());
             }

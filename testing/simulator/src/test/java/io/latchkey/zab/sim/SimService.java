@@ -62,7 +62,7 @@ final class SimService {
 
     void onConnect(SimConnection c, long seenZxid, Request request, boolean seeksLeader) {
         if (!isServing()) {
-            c.refused(Refusal.NOT_SERVING);
+            c.refused(SessionRejection.NOT_SERVING);
             return;
         }
         if (seenZxid > node.tree().zxid()) {
@@ -72,7 +72,7 @@ final class SimService {
             return;
         }
         if (seeksLeader && !leading && submissions.isInBroadcast()) {
-            c.refused(Refusal.LEADER_ELSEWHERE);
+            c.refused(SessionRejection.LEADER_ELSEWHERE);
             return;
         }
         connections.add(c);
@@ -81,7 +81,7 @@ final class SimService {
             if (applied.result() instanceof Result.Attached a) {
                 c.attached(a.session().id(), zxid);
             } else {
-                c.refused(Refusal.EXPIRED);
+                c.refused(SessionRejection.EXPIRED);
             }
         });
         if (!taken) {
@@ -93,7 +93,7 @@ final class SimService {
     private void onLevel(SimConnection c, long seenZxid, Request request, boolean seeksLeader) {
         if (connections.remove(c) && c.isOpen()) {
             if (seenZxid > node.tree().zxid()) {
-                c.refused(Refusal.BEHIND);
+                c.refused(SessionRejection.BEHIND);
             } else {
                 onConnect(c, seenZxid, request, seeksLeader);
             }

@@ -9,11 +9,11 @@ final class SimSnapshots {
 
     private final Simulation sim;
     private final SimNode node;
-    private final Dice dice;
+    private final SimRandom dice;
     private boolean writing;
     private long covering; // a durable snapshot, as long as what it covers is still there
 
-    SimSnapshots(Simulation sim, SimNode node, Dice dice) {
+    SimSnapshots(Simulation sim, SimNode node, SimRandom dice) {
         this.sim = sim;
         this.node = node;
         this.dice = dice;

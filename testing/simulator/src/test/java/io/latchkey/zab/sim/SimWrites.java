@@ -1,8 +1,8 @@
 package io.latchkey.zab.sim;
 
-import io.latchkey.zab.core.Image;
 import io.latchkey.zab.core.Proposal;
-import io.latchkey.zab.sim.PlantedMistake.WriteKind;
+import io.latchkey.zab.core.SnapshotHandle;
+import io.latchkey.zab.sim.Mutation.WriteKind;
 import io.latchkey.zab.storage.Journal.JournalRecord;
 import io.latchkey.zab.tree.DataTree;
 
@@ -35,7 +35,7 @@ final class SimWrites {
         write(ticket, WriteKind.TRUNCATE, truncation, new JournalRecord.Truncate(keepTo));
     }
 
-    void install(long ticket, long zxid, Image image) {
+    void install(long ticket, long zxid, SnapshotHandle image) {
         DataTree snapshot = Snapshots.tree(image);
         end = zxid;
         SimRecord installation =
@@ -54,7 +54,7 @@ final class SimWrites {
     }
 
     private void write(long ticket, WriteKind kind, SimRecord record, JournalRecord entry) {
-        PlantedMistake mistake = sim.mistake();
+        Mutation mistake = sim.mistake();
         SimRecord written = mistake.writes(node, kind) ? record : d -> {};
         if (mistake.overtakes(node, kind)) {
             node.disk().queue().writeFirst(ticket, kind, written, entry, node);

@@ -20,7 +20,7 @@ final class Simulation {
     private final Versions versions;
     private final FaultAtlas atlas = new FaultAtlas(this);
     private final SimClock clock = new SimClock();
-    private final PlantedMistake mistake;
+    private final Mutation mistake;
     private final List<SimNode> nodes = new ArrayList<>();
     private final @Nullable SimNode[] nodesById = new SimNode[Member.ID_MAX + 1];
     private final SimNetwork network;
@@ -37,24 +37,24 @@ final class Simulation {
     private long lastSession;
     private int asked;
 
-    Simulation(Setup setup, PlantedMistake mistake, boolean covers) {
+    Simulation(Setup setup, Mutation mistake, boolean covers) {
         this(Plan.of(setup), mistake, covers);
     }
 
-    Simulation(Plan plan, PlantedMistake mistake, boolean covers) {
+    Simulation(Plan plan, Mutation mistake, boolean covers) {
         this(plan, mistake, covers, false);
     }
 
     /** With the limits that servers have unless told otherwise, not with short ones. */
     static Simulation asShipped(Setup setup) {
-        return new Simulation(Plan.of(setup), PlantedMistake.NONE, false, true);
+        return new Simulation(Plan.of(setup), Mutation.NONE, false, true);
     }
 
-    private Simulation(Plan plan, PlantedMistake mistake, boolean covers, boolean asShipped) {
+    private Simulation(Plan plan, Mutation mistake, boolean covers, boolean asShipped) {
         this.plan = plan;
         this.mistake = mistake;
         versions = new Versions(this);
-        Dice dice = Dice.of(setup().seed(), Dice.Of.SHAPE, 0);
+        SimRandom dice = SimRandom.of(setup().seed(), SimRandom.Of.SHAPE, 0);
         int size = setup().size() + plan.spares();
         coverage = new Coverage(covers);
         clientHistory = new ClientHistory(this);
@@ -100,7 +100,7 @@ final class Simulation {
         start();
         FaultInjector injector = new FaultInjector(this);
         injector.start(plan.plannedFaults());
-        Dice snapshots = Dice.of(setup().seed(), Dice.Of.SNAPSHOTS, 0);
+        SimRandom snapshots = SimRandom.of(setup().seed(), SimRandom.Of.SNAPSHOTS, 0);
         scheduleSnapshots(snapshots, snapshots.between(100, setup().profile().snapshotEveryMaxMs()));
         clock.runUntil(plan.faultMs());
         injector.endFaults();
@@ -119,7 +119,7 @@ final class Simulation {
         pairs.forEach(TwoSemaphores::start);
     }
 
-    private void scheduleSnapshots(Dice dice, int everyMs) {
+    private void scheduleSnapshots(SimRandom dice, int everyMs) {
         clock.after(dice.between(1, 2 * everyMs), () -> {
             dice.of(nodes).snapshots().take();
             scheduleSnapshots(dice, everyMs);
@@ -176,7 +176,7 @@ final class Simulation {
         return clock;
     }
 
-    PlantedMistake mistake() {
+    Mutation mistake() {
         return mistake;
     }
 

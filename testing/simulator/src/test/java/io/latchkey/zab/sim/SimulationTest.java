@@ -90,7 +90,7 @@ class SimulationTest {
     }
 
     private static Simulation run(Plan plan) {
-        Simulation simulation = new Simulation(plan, PlantedMistake.NONE, false);
+        Simulation simulation = new Simulation(plan, Mutation.NONE, false);
         try {
             simulation.run();
         } catch (RuntimeException | Error e) {

@@ -1,7 +1,7 @@
 package io.latchkey.zab.sim;
 
 import io.latchkey.zab.codec.TreeFormat;
-import io.latchkey.zab.core.Image;
+import io.latchkey.zab.core.SnapshotHandle;
 import io.latchkey.zab.tree.DataTree;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -10,11 +10,11 @@ import java.io.UncheckedIOException;
 
 /** A tree to the bytes that travel, and back. */
 final class Snapshots {
-    private record Bytes(byte[] bytes) implements Image {}
+    private record Bytes(byte[] bytes) implements SnapshotHandle {}
 
     private Snapshots() {}
 
-    static Image image(DataTree tree) {
+    static SnapshotHandle image(DataTree tree) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try {
             TreeFormat.write(tree, bytes);
@@ -24,7 +24,7 @@ final class Snapshots {
         return new Bytes(bytes.toByteArray());
     }
 
-    static DataTree tree(Image image) {
+    static DataTree tree(SnapshotHandle image) {
         try {
             return TreeFormat.read(new ByteArrayInputStream(((Bytes) image).bytes()));
         } catch (IOException e) {

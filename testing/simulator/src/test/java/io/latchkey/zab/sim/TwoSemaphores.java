@@ -26,7 +26,7 @@ final class TwoSemaphores {
     private static final int PERMITS = 2; // one stays with who waits, so that nobody tidies an empty semaphore away
 
     private final Simulation sim;
-    private final Dice dice;
+    private final SimRandom dice;
     private final ClientProcess holder;
     private final ClientProcess waiter;
     private @Nullable LockClient waiting;
@@ -35,7 +35,7 @@ final class TwoSemaphores {
 
     private TwoSemaphores(Simulation sim) {
         this.sim = sim;
-        dice = Dice.of(sim.setup().seed(), Dice.Of.LOCKS, NUMBER);
+        dice = SimRandom.of(sim.setup().seed(), SimRandom.Of.LOCKS, NUMBER);
         holder = new ClientProcess(sim, dice, READER);
         waiter = new ClientProcess(sim, dice, READER + 1);
         waiter.loseConnectionAfterEvents(EVENTS_PER_LOSS);

@@ -9,9 +9,9 @@ final class UpgradeFaults {
 
     /** When it is done, in a run that is drawn for it. */
     static List<PlannedFault> plannedFaults(long seed, int faultMs) {
-        Dice dice = Dice.of(seed, Dice.Of.UPGRADES, 0);
+        SimRandom dice = SimRandom.of(seed, SimRandom.Of.UPGRADES, 0);
         List<PlannedFault> plannedFaults = new ArrayList<>();
-        if (Versions.isDrawn(Dice.of(seed, Dice.Of.VERSIONS, 0))) {
+        if (Versions.isDrawn(SimRandom.of(seed, SimRandom.Of.VERSIONS, 0))) {
             int everyMs = dice.between(100, 1_500);
             for (int at = dice.between(1, 2 * everyMs); at < faultMs; at += dice.between(1, 2 * everyMs)) {
                 Fault fault = dice.oneIn(4) ? Fault.ROLL_BACK : Fault.UPGRADE;

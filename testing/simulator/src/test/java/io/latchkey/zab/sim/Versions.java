@@ -15,15 +15,15 @@ final class Versions {
 
     Versions(Simulation sim) {
         this.sim = sim;
-        Dice dice = Dice.of(sim.setup().seed(), Dice.Of.VERSIONS, 0);
+        SimRandom dice = SimRandom.of(sim.setup().seed(), SimRandom.Of.VERSIONS, 0);
         boolean drawn = isDrawn(dice);
-        mixed = drawn && (sim.mistake() == PlantedMistake.NONE || sim.mistake().speaksNewestVersion());
+        mixed = drawn && (sim.mistake() == Mutation.NONE || sim.mistake().speaksNewestVersion());
         first = mixed ? dice.of(List.of(Program.BEFORE, Program.PRESENT, Program.NEXT)) : Program.PRESENT;
         last = mixed ? first.plus(dice.between(1, 2)) : Program.PRESENT;
     }
 
     /** Whether there are upgrades in a run with these random choices: drawn first of all. */
-    static boolean isDrawn(Dice dice) {
+    static boolean isDrawn(SimRandom dice) {
         return dice.oneIn(16);
     }
 

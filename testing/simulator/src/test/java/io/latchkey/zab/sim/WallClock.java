@@ -8,7 +8,7 @@ final class WallClock {
     private final long offsetMs;
     private long steppedMs;
 
-    WallClock(SimClock clock, Dice dice) {
+    WallClock(SimClock clock, SimRandom dice) {
         this.clock = clock;
         offsetMs = 4L * OFFSET_MAX_MS + dice.below(OFFSET_MAX_MS);
     }

@@ -39,7 +39,7 @@ class ZooKeeperDiskBugsTest {
         for (int i = 0; i < 4; i++) {
             SimNode node = scenario.followers().get(i % 2);
             boolean damaged = scenario.sim().atlas().mayLose(node)
-                    && node.disk().damage(Dice.of(scenario.sim().setup().seed(), Dice.Of.FAULT, i));
+                    && node.disk().damage(SimRandom.of(scenario.sim().setup().seed(), SimRandom.Of.FAULT, i));
             if (damaged) {
                 scenario.away(node, 100);
             }
@@ -55,7 +55,7 @@ class ZooKeeperDiskBugsTest {
                         failedSync(scenario, scenario.followers().get(i % 2));
                     }
                 },
-                PlantedMistakes.FAILED_SYNC_IGNORED,
+                Mutations.FAILED_SYNC_IGNORED,
                 "AckedIsDurable",
                 "CommittedIsNeverLost",
                 "a history has no gap");
@@ -63,12 +63,12 @@ class ZooKeeperDiskBugsTest {
 
     @Test
     void w23_a_torn_tail_is_left_out() {
-        holds(ZooKeeperDiskBugsTest::powerCuts, PlantedMistakes.CHECKSUMS_IGNORED, "Integrity");
+        holds(ZooKeeperDiskBugsTest::powerCuts, Mutations.CHECKSUMS_IGNORED, "Integrity");
     }
 
     @Test
     void w24_an_ensemble_starts_unaided_after_a_power_cut_right_after_its_first_start() {
-        holds(ZooKeeperDiskBugsTest::powerCuts, PlantedMistakes.TAIL_DROPPED, "AckedIsDurable", "HistoryBeforeEpoch");
+        holds(ZooKeeperDiskBugsTest::powerCuts, Mutations.TAIL_DROPPED, "AckedIsDurable", "HistoryBeforeEpoch");
     }
 
     @Test
@@ -82,13 +82,13 @@ class ZooKeeperDiskBugsTest {
                         damage(scenario);
                     }
                 },
-                PlantedMistakes.DAMAGE_TAKEN_FOR_TORN,
+                Mutations.DAMAGE_TAKEN_FOR_TORN,
                 "AckedIsDurable");
     }
 
     @Test
     void w26_damage_in_the_middle_is_no_torn_tail() {
-        holds(ZooKeeperDiskBugsTest::damage, PlantedMistakes.DAMAGE_TAKEN_FOR_TORN, "AckedIsDurable");
+        holds(ZooKeeperDiskBugsTest::damage, Mutations.DAMAGE_TAKEN_FOR_TORN, "AckedIsDurable");
     }
 
     @Test
@@ -111,7 +111,7 @@ class ZooKeeperDiskBugsTest {
                     }
                     a.start();
                 },
-                PlantedMistakes.EMPTY_DISK_VOTES,
+                Mutations.EMPTY_DISK_VOTES,
                 "PrimaryIntegrity");
     }
 
@@ -124,7 +124,7 @@ class ZooKeeperDiskBugsTest {
                         failedSync(scenario, leader);
                     }
                 },
-                PlantedMistakes.FAILED_SYNC_IGNORED,
+                Mutations.FAILED_SYNC_IGNORED,
                 "AckedIsDurable",
                 "CommittedIsNeverLost",
                 "a history has no gap");
@@ -144,7 +144,7 @@ class ZooKeeperDiskBugsTest {
                     scenario.powerCut(List.copyOf(scenario.followers()));
                     scenario.run(1_000);
                 },
-                PlantedMistakes.ACK_BEFORE_SYNC,
+                Mutations.ACK_BEFORE_SYNC,
                 "AckedIsDurable");
     }
 }

@@ -56,7 +56,7 @@ class ZooKeeperRoleBugsTest {
     void w17_an_old_role_writes_nothing_any_more() {
         holds(
                 ZooKeeperRoleBugsTest::leaveWhileWriting,
-                PlantedMistakes.OLD_ROLE_KEEPS_WRITING,
+                Mutations.OLD_ROLE_KEEPS_WRITING,
                 "HistoryBeforeEpoch",
                 "AckedIsDurable");
     }
@@ -65,14 +65,14 @@ class ZooKeeperRoleBugsTest {
     void w17_nor_is_it_listened_to() {
         holds(
                 ZooKeeperRoleBugsTest::stalledLeader,
-                PlantedMistakes.BOND_NUMBERS_IGNORED,
+                Mutations.BOND_NUMBERS_IGNORED,
                 "COMMIT follows UPTODATE",
                 "proposals arrive only after the epoch is accepted");
     }
 
     @Test
     void w18_a_promise_is_on_disk_before_it_is_given() {
-        holds(ZooKeeperRoleBugsTest::newLeaders, PlantedMistakes.PROMISE_BEFORE_SYNC, "AckedIsDurable");
+        holds(ZooKeeperRoleBugsTest::newLeaders, Mutations.PROMISE_BEFORE_SYNC, "AckedIsDurable");
     }
 
     @Test
@@ -80,7 +80,7 @@ class ZooKeeperRoleBugsTest {
         holds(
                 new Setup(1, 5, 2, FaultProfile.MIXED),
                 ZooKeeperRoleBugsTest::newLeaders,
-                PlantedMistakes.OBSERVER_COUNTED,
+                Mutations.OBSERVER_COUNTED,
                 "ACKEPOCH arrives once per follower session");
     }
 
@@ -101,14 +101,14 @@ class ZooKeeperRoleBugsTest {
                         scenario.run(500);
                     }
                 },
-                EpochMistakes.VotesNotChanged::new,
+                EpochMutations.VotesNotChanged::new,
                 "Liveness");
     }
 
     @Test
     void w21_a_full_counter_brings_a_new_epoch() {
         long seed = LongStream.range(1, 1_000)
-                .filter(s -> new Simulation(new Setup(s, 3, FaultProfile.MIXED), PlantedMistake.NONE, false)
+                .filter(s -> new Simulation(new Setup(s, 3, FaultProfile.MIXED), Mutation.NONE, false)
                                 .nodes()
                                 .get(0)
                                 .config()
@@ -125,7 +125,7 @@ class ZooKeeperRoleBugsTest {
                         throw new AssertionError("no epoch was full");
                     }
                 },
-                PlantedMistakes.COUNTER_ROLLS_OVER,
+                Mutations.COUNTER_ROLLS_OVER,
                 "AckedIsDurable");
     }
 }

@@ -39,24 +39,17 @@ class ZooKeeperSessionBugsTest {
 
     @Test
     void w29_a_snapshot_is_of_one_zxid_sessions_included() {
-        holds(
-                ZooKeeperSessionBugsTest::recoverFromSnapshots,
-                PlantedMistakes.SNAPSHOT_MISLABELLED,
-                "PrefixConsistency");
+        holds(ZooKeeperSessionBugsTest::recoverFromSnapshots, Mutations.SNAPSHOT_MISLABELLED, "PrefixConsistency");
     }
 
     @Test
     void w30_a_close_deletes_what_it_says_wherever_it_is_applied() {
-        holds(
-                scenario -> scenario.run(8_000),
-                PlantedMistakes.CLOSE_LEAVES_EPHEMERALS,
-                "still has ephemerals",
-                "digest");
+        holds(scenario -> scenario.run(8_000), Mutations.CLOSE_LEAVES_EPHEMERALS, "still has ephemerals", "digest");
     }
 
     @Test
     void w31_a_multi_is_applied_whole() {
-        holds(ZooKeeperSessionBugsTest::recoverFromSnapshots, PlantedMistakes.HALF_A_MULTI, "digest");
+        holds(ZooKeeperSessionBugsTest::recoverFromSnapshots, Mutations.HALF_A_MULTI, "digest");
     }
 
     @Test
@@ -71,13 +64,13 @@ class ZooKeeperSessionBugsTest {
                         scenario.until(old::isServing);
                     }
                 },
-                PlantedMistakes.UNCOMMITTED_APPLIED,
+                Mutations.UNCOMMITTED_APPLIED,
                 "CommittedIsNeverLost");
     }
 
     @Test
     void w33_a_new_leader_gives_every_session_its_full_timeout() {
-        holds(ZooKeeperSessionBugsTest::newLeaders, PlantedMistakes.OLD_SESSION_DEADLINES, "SessionExpiry");
+        holds(ZooKeeperSessionBugsTest::newLeaders, Mutations.OLD_SESSION_DEADLINES, "SessionExpiry");
     }
 
     @Test
@@ -89,12 +82,12 @@ class ZooKeeperSessionBugsTest {
                         scenario.run(700);
                     }
                 },
-                PlantedMistakes.EXPIRY_BY_WALL_CLOCK,
+                Mutations.EXPIRY_BY_WALL_CLOCK,
                 "SessionExpiry");
     }
 
     @Test
     void w34_nothing_is_created_behind_the_close_of_its_session() {
-        holds(scenario -> scenario.run(12_000), PlantedMistakes.CREATE_AFTER_CLOSE, "digest", "not found");
+        holds(scenario -> scenario.run(12_000), Mutations.CREATE_AFTER_CLOSE, "digest", "not found");
     }
 }

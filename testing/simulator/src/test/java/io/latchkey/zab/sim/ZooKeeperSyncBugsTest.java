@@ -46,7 +46,7 @@ class ZooKeeperSyncBugsTest {
             SimNode away = scenario.followers().get(i % 2);
             away.disk().queue().setSpeed(3, 10);
             scenario.away(away, 300);
-            scenario.until(Moment.EPOCH_UNDER_WAY, away);
+            scenario.until(FaultWindow.EPOCH_UNDER_WAY, away);
             scenario.away(away, 20);
             scenario.until(away::isServing);
         }
@@ -79,37 +79,34 @@ class ZooKeeperSyncBugsTest {
 
     @Test
     void w01_newleader_is_acknowledged_when_the_history_is_on_disk() {
-        holds(ZooKeeperSyncBugsTest::powerCutAfterSync, PlantedMistakes.NEWLEADER_ACK_BEFORE_SYNC, "AckedIsDurable");
+        holds(ZooKeeperSyncBugsTest::powerCutAfterSync, Mutations.NEWLEADER_ACK_BEFORE_SYNC, "AckedIsDurable");
     }
 
     @Test
     void w02_nor_is_it_acknowledged_while_a_slow_disk_writes() {
-        holds(ZooKeeperSyncBugsTest::comeBackAndCrash, PlantedMistakes.NEWLEADER_ACK_BEFORE_SYNC, "AckedIsDurable");
+        holds(ZooKeeperSyncBugsTest::comeBackAndCrash, Mutations.NEWLEADER_ACK_BEFORE_SYNC, "AckedIsDurable");
     }
 
     @Test
     void w03_the_epoch_gets_to_disk_after_the_history() {
-        holds(ZooKeeperSyncBugsTest::comeBackAndCrash, PlantedMistakes.EPOCH_BEFORE_LOG, "HistoryBeforeEpoch");
+        holds(ZooKeeperSyncBugsTest::comeBackAndCrash, Mutations.EPOCH_BEFORE_LOG, "HistoryBeforeEpoch");
     }
 
     @Test
     void w04_acks_of_proposals_do_not_overtake_that_of_newleader() {
-        holds(ZooKeeperSyncBugsTest::comeBackAndCrash, PlantedMistakes.ACK_BEFORE_SYNC, "AckedIsDurable");
+        holds(ZooKeeperSyncBugsTest::comeBackAndCrash, Mutations.ACK_BEFORE_SYNC, "AckedIsDurable");
     }
 
     @Test
     void w05_a_follower_serves_with_all_that_its_epoch_started_from() {
-        holds(
-                ZooKeeperSyncBugsTest::powerCutAfterSync,
-                PlantedMistakes.COMMITS_BEFORE_UPTODATE_LOST,
-                "ProcessConsistency");
+        holds(ZooKeeperSyncBugsTest::powerCutAfterSync, Mutations.COMMITS_BEFORE_UPTODATE_LOST, "ProcessConsistency");
     }
 
     @Test
     void w06_what_is_proposed_between_newleader_and_uptodate_is_kept() {
         holds(
                 ZooKeeperSyncBugsTest::comeBackAndCrash,
-                PlantedMistakes.PROPOSALS_BEFORE_UPTODATE_DROPPED,
+                Mutations.PROPOSALS_BEFORE_UPTODATE_DROPPED,
                 "a committed proposal is in the local history",
                 "a history has no gap");
     }
@@ -121,79 +118,70 @@ class ZooKeeperSyncBugsTest {
                     for (int i = 0; i < 5; i++) {
                         SimNode away = scenario.followers().get(i % 2);
                         scenario.away(away, 300);
-                        scenario.until(Moment.FOLLOWER_IN_SYNCHRONIZATION, away);
+                        scenario.until(FaultWindow.FOLLOWER_IN_SYNCHRONIZATION, away);
                         scenario.network().reset(away.index(), scenario.leader().index());
                         scenario.run(10);
                         scenario.powerCut(scenario.nodes());
                         scenario.run(800);
                     }
                 },
-                PlantedMistakes.EPOCH_BEFORE_LOG,
+                Mutations.EPOCH_BEFORE_LOG,
                 "HistoryBeforeEpoch");
     }
 
     @Test
     void w08_a_diff_has_no_hole() {
-        holds(ZooKeeperSyncBugsTest::powerCutAfterSync, PlantedMistakes.HOLE_IN_DIFF, "a history has no gap");
+        holds(ZooKeeperSyncBugsTest::powerCutAfterSync, Mutations.HOLE_IN_DIFF, "a history has no gap");
     }
 
     @Test
     void w09_the_tree_holds_nothing_that_is_not_committed() {
-        holds(
-                ZooKeeperSyncBugsTest::leaderComesBackWithTail,
-                PlantedMistakes.UNCOMMITTED_APPLIED,
-                "CommittedIsNeverLost");
+        holds(ZooKeeperSyncBugsTest::leaderComesBackWithTail, Mutations.UNCOMMITTED_APPLIED, "CommittedIsNeverLost");
     }
 
     @Test
     void w10_a_snapshot_is_on_disk_before_anything_on_top_of_it() {
         holds(
                 ZooKeeperSyncBugsTest::snapshot,
-                PlantedMistakes.SNAP_NOT_ON_DISK,
+                Mutations.SNAP_NOT_ON_DISK,
                 "HistoryBeforeEpoch",
                 "a history has no gap");
     }
 
     @Test
     void w11_a_truncation_is_on_disk_before_anything_on_top_of_it() {
-        holds(ZooKeeperSyncBugsTest::leaderComesBackWithTail, PlantedMistakes.TRUNC_NOT_ON_DISK, "Agreement");
+        holds(ZooKeeperSyncBugsTest::leaderComesBackWithTail, Mutations.TRUNC_NOT_ON_DISK, "Agreement");
     }
 
     @Test
     void w12_a_truncation_is_on_disk_before_it_is_acknowledged() {
-        holds(
-                ZooKeeperSyncBugsTest::leaderComesBackWithTail,
-                PlantedMistakes.NEWLEADER_ACK_BEFORE_SYNC,
-                "AckedIsDurable");
+        holds(ZooKeeperSyncBugsTest::leaderComesBackWithTail, Mutations.NEWLEADER_ACK_BEFORE_SYNC, "AckedIsDurable");
     }
 
     @Test
     void w13_proposals_behind_a_snapshot_are_sent() {
         holds(
                 ZooKeeperSyncBugsTest::snapshot,
-                PlantedMistakes.GAP_AFTER_SNAP,
+                Mutations.GAP_AFTER_SNAP,
                 "a committed proposal is in the local history",
                 "a history has no gap");
     }
 
     @Test
     void w14_uptodate_says_what_is_committed_now() {
-        holds(
-                ZooKeeperSyncBugsTest::comeBackAndCrash,
-                PlantedMistakes.COMMITS_BEFORE_UPTODATE_LOST,
-                "ProcessConsistency");
+        holds(ZooKeeperSyncBugsTest::comeBackAndCrash, Mutations.COMMITS_BEFORE_UPTODATE_LOST, "ProcessConsistency");
     }
 
     @Test
     void w15_a_diff_is_not_sent_where_a_snapshot_is_needed() {
-        holds(ZooKeeperSyncBugsTest::snapshot, PlantedMistakes.DIFF_INSTEAD_OF_SNAP, "a history has no gap");
+        holds(ZooKeeperSyncBugsTest::snapshot, Mutations.DIFF_INSTEAD_OF_SNAP, "a history has no gap");
     }
 
     @Test
     void w16_a_truncation_names_what_the_follower_has() {
         holds(
                 ZooKeeperSyncBugsTest::leaderComesBackWithTail,
-                PlantedMistakes.TRUNC_TO_UNKNOWN,
+                Mutations.TRUNC_TO_UNKNOWN,
                 "TRUNC refers to a zxid in this history");
     }
 }

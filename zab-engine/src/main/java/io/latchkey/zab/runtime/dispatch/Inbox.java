@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * turn takes all of it at once; the package's documentation tells which thread that is.
  *
  * <p>Each kind of input has a bound. Submissions count until they are {@link #release}d, by number and by bytes, and
- * are refused beyond the limit. If a peer sends more than fits into its {@link Mailbox}, its link is reset, since
+ * are refused beyond the limit. If a peer sends more than fits into its {@link PeerFrameQueue}, its link is reset, since
  * frames must not be lost on a link that is up. Of ticks, tickets, states of links and ends of snapshots only the last
  * one is kept.
  */
@@ -37,8 +37,8 @@ public final class Inbox implements PeerTransport.Listener {
     private final long pendingBytesMax;
     private final long mailBytesMax;
     private final PeerTransport peers;
-    private final Mailbox[] mailboxes = new Mailbox[256]; // by server id
-    private final List<Mailbox> mailboxesUsed = new ArrayList<>();
+    private final PeerFrameQueue[] mailboxes = new PeerFrameQueue[256]; // by server id
+    private final List<PeerFrameQueue> mailboxesUsed = new ArrayList<>();
     private Set<Long> touches = new HashSet<>();
     private List<TurnInput.QueuedSubmission> submissions = new ArrayList<>();
     private final List<ReplyTo> syncs = new ArrayList<>();
@@ -287,10 +287,10 @@ public final class Inbox implements PeerTransport.Listener {
         });
     }
 
-    private Mailbox mailbox(int peer) {
-        Mailbox box = mailboxes[peer];
+    private PeerFrameQueue mailbox(int peer) {
+        PeerFrameQueue box = mailboxes[peer];
         if (box == null) {
-            box = new Mailbox(peer, mailBytesMax);
+            box = new PeerFrameQueue(peer, mailBytesMax);
             mailboxes[peer] = box;
             mailboxesUsed.add(box);
         }

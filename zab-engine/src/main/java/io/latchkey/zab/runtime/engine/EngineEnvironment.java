@@ -5,8 +5,8 @@ import io.latchkey.zab.runtime.EngineConfig;
 import io.latchkey.zab.runtime.EngineStatus.PastDivergences;
 import io.latchkey.zab.runtime.PeerTransport;
 import io.latchkey.zab.runtime.Ticker;
-import io.latchkey.zab.runtime.dispatch.Threads;
-import io.latchkey.zab.storage.DiskLoop;
+import io.latchkey.zab.runtime.dispatch.EngineThreads;
+import io.latchkey.zab.storage.AsyncDiskIo;
 import io.latchkey.zab.storage.Storage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
@@ -30,10 +30,10 @@ public record EngineEnvironment(
         Ticker ticker,
         LongSupplier wallClockMs,
         PastDivergences past,
-        DiskLoop loop,
+        AsyncDiskIo loop,
         ToLongFunction<QuorumConfig> dataBytesMax) {
     public EngineEnvironment(Storage storage, PeerTransport peers, Ticker ticker, LongSupplier wallClockMs) {
-        this(storage, peers, ticker, wallClockMs, PastDivergences.NONE, DiskLoop.NONE, members -> Long.MAX_VALUE);
+        this(storage, peers, ticker, wallClockMs, PastDivergences.NONE, AsyncDiskIo.NONE, members -> Long.MAX_VALUE);
     }
 
     /** With this machine's clocks. */
@@ -47,7 +47,7 @@ public record EngineEnvironment(
     }
 
     /** Small writes to the journal are left to that loop. */
-    public EngineEnvironment with(DiskLoop writing) {
+    public EngineEnvironment with(AsyncDiskIo writing) {
         return new EngineEnvironment(storage, peers, ticker, wallClockMs, past, writing, dataBytesMax);
     }
 
@@ -131,7 +131,7 @@ public record EngineEnvironment(
             } finally {
                 lock.unlock();
             }
-            Threads.join(running);
+            EngineThreads.join(running);
         }
     }
 }

@@ -2,26 +2,26 @@ package io.latchkey.zab.runtime.engine;
 
 import io.latchkey.zab.codec.SubmissionFormat;
 import io.latchkey.zab.codec.TxnFormat;
-import io.latchkey.zab.core.Image;
 import io.latchkey.zab.core.Message;
 import io.latchkey.zab.core.Outbox.Effects;
 import io.latchkey.zab.core.Phase;
 import io.latchkey.zab.core.Proposal;
 import io.latchkey.zab.core.QuorumConfig;
 import io.latchkey.zab.core.Role;
+import io.latchkey.zab.core.SnapshotHandle;
 import io.latchkey.zab.core.Zab;
-import io.latchkey.zab.runtime.Divergence;
 import io.latchkey.zab.runtime.EngineStatus;
 import io.latchkey.zab.runtime.PeerTransport;
+import io.latchkey.zab.runtime.StateDivergenceException;
 import io.latchkey.zab.runtime.ZabServer.Committed;
 import io.latchkey.zab.runtime.ZabServer.ReplyTo;
 import io.latchkey.zab.runtime.ZabServer.ServerState;
+import io.latchkey.zab.runtime.dispatch.DeferredTurn;
 import io.latchkey.zab.runtime.dispatch.Inbox;
-import io.latchkey.zab.runtime.dispatch.Mailbox;
-import io.latchkey.zab.runtime.dispatch.PromisedTurn;
+import io.latchkey.zab.runtime.dispatch.PeerFrameQueue;
 import io.latchkey.zab.runtime.dispatch.TurnBudget;
 import io.latchkey.zab.runtime.dispatch.TurnInput;
-import io.latchkey.zab.runtime.leader.FullDiskHandOver;
+import io.latchkey.zab.runtime.leader.LowDiskLeadershipTransfer;
 import io.latchkey.zab.runtime.leader.Primary;
 import io.latchkey.zab.runtime.log.JournalBatch;
 import io.latchkey.zab.runtime.log.LogWriter;
@@ -32,12 +32,12 @@ import io.latchkey.zab.runtime.peers.PeerFrame;
 import io.latchkey.zab.runtime.peers.PeerLinks;
 import io.latchkey.zab.runtime.peers.ReceivedSnapshot;
 import io.latchkey.zab.runtime.peers.SnapshotOffers;
-import io.latchkey.zab.runtime.recovery.ProposalAnswers;
-import io.latchkey.zab.runtime.snapshots.Snapshots;
+import io.latchkey.zab.runtime.recovery.ProposalFetchHandler;
+import io.latchkey.zab.runtime.snapshots.SnapshotManager;
 import io.latchkey.zab.storage.Journal.JournalRecord;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.DataTree.Applied;
-import io.latchkey.zab.tree.Inconsistency;
+import io.latchkey.zab.tree.InconsistentStateException;
 import io.latchkey.zab.tree.Preparer;
 import io.latchkey.zab.tree.Submission;
 import io.latchkey.zab.tree.Txn.TxnRecord;
@@ -76,21 +76,21 @@ final class EngineLoop implements Effects, LinkReader.Handler {
     private final SubmissionRouter submissions;
     private final SyncRequests syncs;
     private final ElectionGrace electionGrace;
-    private final IdleReport idleReport;
+    private final IdleReporter idleReport;
     private final Primary primary;
-    final Publisher publisher;
-    private final Snapshots snapshots;
+    final BatchPublisher publisher;
+    private final SnapshotManager snapshots;
     private final long logLagBytesMax;
     private final long inFlightMax;
-    private final PromisedTurn clockTurn = new PromisedTurn(); // ticker's thread
+    private final DeferredTurn clockTurn = new DeferredTurn(); // ticker's thread
     private DataTree tree;
-    private final WorkCounter work;
-    private final StatusBoard board;
-    private final EmptyDiskNotice emptyDiskNotice;
-    private final LeaderNotice leaderNotice;
-    private final FullDiskHandOver fullDiskHandOver;
+    private final EngineMetrics work;
+    private final EngineStatusHolder board;
+    private final EmptyDiskLogger emptyDiskNotice;
+    private final RoleChangeLogger leaderNotice;
+    private final LowDiskLeadershipTransfer fullDiskHandOver;
 
-    EngineLoop(EngineParts parts, DataTree tree) {
+    EngineLoop(EngineComponents parts, DataTree tree) {
         zab = parts.zab();
         self = parts.config().zab().self();
         inbox = parts.inbox();
@@ -107,18 +107,18 @@ final class EngineLoop implements Effects, LinkReader.Handler {
                 * parts.config().pendingMax()
                 * parts.config().zab().quorum().ids().size();
         this.tree = tree;
-        publisher = new Publisher(tree, ServerState.isolated(self, zab.acceptedEpoch()));
-        idleReport = new IdleReport(links, submissions, publisher);
-        fullDiskHandOver = new FullDiskHandOver(primary);
-        emptyDiskNotice = new EmptyDiskNotice(parts.config().tickMs());
-        leaderNotice = new LeaderNotice(parts.config().tickMs());
+        publisher = new BatchPublisher(tree, ServerState.isolated(self, zab.acceptedEpoch()));
+        idleReport = new IdleReporter(links, submissions, publisher);
+        fullDiskHandOver = new LowDiskLeadershipTransfer(primary);
+        emptyDiskNotice = new EmptyDiskLogger(parts.config().tickMs());
+        leaderNotice = new RoleChangeLogger(parts.config().tickMs());
         syncs = new SyncRequests(parts, links, submissions, publisher, inFlightMax);
-        work = new WorkCounter(parts);
-        board = new StatusBoard(parts, work, publisher.state());
+        work = new EngineMetrics(parts);
+        board = new EngineStatusHolder(parts, work, publisher.state());
         inbox.serve(this::runBorrowedTurn, () -> logWriter.queuedBytes() > logLagBytesMax);
     }
 
-    private PeerLinks links(EngineParts parts) {
+    private PeerLinks links(EngineComponents parts) {
         long sendBytesPerSecond = parts.config().snapshotRates().sendBytesPerSecond();
         SnapshotOffers offers =
                 new SnapshotOffers(zab.history(), inbox, parts.peers(), sendBytesPerSecond, parts.nanoClock());
@@ -159,7 +159,7 @@ final class EngineLoop implements Effects, LinkReader.Handler {
                     process();
                 }
             } while (problem == null && !input.closed);
-        } catch (RuntimeException | Error e) { // InvariantViolation and Divergence among them
+        } catch (RuntimeException | Error e) { // InvariantViolationError and Divergence among them
             problem = e;
         }
         end();
@@ -294,7 +294,7 @@ final class EngineLoop implements Effects, LinkReader.Handler {
     private void receive(TurnInput.Mail mail) {
         int peer = mail.peer();
         long known = links.number(peer);
-        boolean lost = known != Mailbox.NO_LINK && (known != mail.link() || !mail.up());
+        boolean lost = known != PeerFrameQueue.NO_LINK && (known != mail.link() || !mail.up());
         boolean found = mail.up() && known != mail.link();
         if (lost || found) {
             drain(); // what was said to the lost link must not go to the next one
@@ -355,17 +355,19 @@ final class EngineLoop implements Effects, LinkReader.Handler {
     public void onProposalsAsked(int from, PeerFrame.ProposalsAsked asked) {
         boolean serves = publisher.state().inBroadcast();
         if (asked.from() > zab.history().floor()) {
-            links.answerProposals(from, ProposalAnswers.answer(asked, zab.history(), serves));
+            links.answerProposals(from, ProposalFetchHandler.answer(asked, zab.history(), serves));
             return;
         }
         long link = links.number(from); // they are in memory no more; the journal may reach back further
         logWriter.afterwards(disk -> {
             try {
                 links.answerProposals(
-                        from, link, ProposalAnswers.answer(asked, disk.proposals(asked.from(), asked.to()), serves));
+                        from,
+                        link,
+                        ProposalFetchHandler.answer(asked, disk.proposals(asked.from(), asked.to()), serves));
             } catch (IOException | UncheckedIOException e) { // old data of this server are damaged too
                 log.warn("cannot send server {} the proposals missing from its journal: {}", from, e.getMessage());
-                links.answerProposals(from, link, ProposalAnswers.answer(asked, List.of(), serves));
+                links.answerProposals(from, link, ProposalFetchHandler.answer(asked, List.of(), serves));
             }
         });
     }
@@ -404,7 +406,7 @@ final class EngineLoop implements Effects, LinkReader.Handler {
     }
 
     @Override
-    public void install(long ticket, long zxid, Image image) {
+    public void install(long ticket, long zxid, SnapshotHandle image) {
         ReceivedSnapshot received = (ReceivedSnapshot) image;
         received.keep();
         snapshots.install(journal, ticket, zxid, received.draft());
@@ -435,13 +437,13 @@ final class EngineLoop implements Effects, LinkReader.Handler {
     private Applied apply(long zxid, TxnRecord txn) {
         try {
             return tree.apply(zxid, txn);
-        } catch (Inconsistency e) {
-            throw Divergence.at(zxid, txn, tree, e);
+        } catch (InconsistentStateException e) {
+            throw StateDivergenceException.at(zxid, txn, tree, e);
         }
     }
 
     @Override
-    public void restore(long zxid, Image image) {
+    public void restore(long zxid, SnapshotHandle image) {
         electionGrace.end(); // nobody knows which submissions the tree has, or how watched nodes have changed
         change(publisher.state().withElectionGrace(false));
         tree = ((ReceivedSnapshot) image).tree();

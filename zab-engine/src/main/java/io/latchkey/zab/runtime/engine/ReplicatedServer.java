@@ -16,19 +16,19 @@ import io.latchkey.zab.runtime.ZabServer.Batch;
 import io.latchkey.zab.runtime.ZabServer.ReplyTo;
 import io.latchkey.zab.runtime.ZabServer.ServerState;
 import io.latchkey.zab.runtime.ZabServer.Subscriber;
+import io.latchkey.zab.runtime.dispatch.EngineThreads;
 import io.latchkey.zab.runtime.dispatch.Inbox;
-import io.latchkey.zab.runtime.dispatch.Threads;
 import io.latchkey.zab.runtime.leader.Primary;
 import io.latchkey.zab.runtime.log.LogWriter;
 import io.latchkey.zab.runtime.peers.PeerCodec;
 import io.latchkey.zab.runtime.peers.SnapshotDownloads;
 import io.latchkey.zab.runtime.recovery.PeerRepair;
-import io.latchkey.zab.runtime.recovery.ProposalSearch;
+import io.latchkey.zab.runtime.recovery.ProposalFetcher;
 import io.latchkey.zab.runtime.recovery.RecoveredState;
 import io.latchkey.zab.runtime.snapshots.RateLimit;
+import io.latchkey.zab.runtime.snapshots.SnapshotManager;
 import io.latchkey.zab.runtime.snapshots.SnapshotWriter;
-import io.latchkey.zab.runtime.snapshots.Snapshots;
-import io.latchkey.zab.storage.MissingProposals;
+import io.latchkey.zab.storage.MissingProposalsException;
 import io.latchkey.zab.storage.Storage;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.Caller;
@@ -131,7 +131,7 @@ public final class ReplicatedServer implements ZabServer {
         try {
             begin(RecoveredState.from(
                     environment.storage(), config.zab().quorum().ids().size() == 1));
-        } catch (MissingProposals lost) {
+        } catch (MissingProposalsException lost) {
             PeerRepair peers = new PeerRepair(
                     config.zab().self(),
                     environment.peers(),
@@ -147,13 +147,14 @@ public final class ReplicatedServer implements ZabServer {
     }
 
     /** On a thread that ends when the engine's begins. */
-    private void repair(PeerRepair peers, MissingProposals lost) {
+    private void repair(PeerRepair peers, MissingProposalsException lost) {
         try {
-            ProposalSearch.Outcome outcome = peers.await();
-            if (outcome == ProposalSearch.Outcome.OPEN) {
+            ProposalFetcher.Outcome outcome = peers.await();
+            if (outcome == ProposalFetcher.Outcome.OPEN) {
                 return; // closed
             }
-            RecoveredState repaired = outcome == ProposalSearch.Outcome.FOUND ? repaired(peers.found()) : emptied(lost);
+            RecoveredState repaired =
+                    outcome == ProposalFetcher.Outcome.FOUND ? repaired(peers.found()) : emptied(lost);
             lifecycle.lock();
             try {
                 if (!closed) {
@@ -178,12 +179,12 @@ public final class ReplicatedServer implements ZabServer {
                     config.zab().self(),
                     gotBack);
             return repaired;
-        } catch (MissingProposals again) {
+        } catch (MissingProposalsException again) {
             return emptied(again); // a disk that loses what was just written is of no use
         }
     }
 
-    private RecoveredState emptied(MissingProposals lost) throws IOException {
+    private RecoveredState emptied(MissingProposalsException lost) throws IOException {
         environment.storage().setAside(lost.what());
         return RecoveredState.from(environment.storage(), false);
     }
@@ -211,15 +212,15 @@ public final class ReplicatedServer implements ZabServer {
             primary.onTimeSeen(TxnFormat.decode(last).timeMs());
         }
         EngineLoop engine = new EngineLoop(
-                new EngineParts(
+                new EngineComponents(
                         config,
                         zab,
                         inbox,
                         writer,
                         environment.peers(),
-                        new OpenSubmissions(inbox, new SecureRandom().nextLong() >>> 2),
+                        new PendingSubmissions(inbox, new SecureRandom().nextLong() >>> 2),
                         primary,
-                        new Snapshots(config, zab, writer, snapshots, storage.snapshots()),
+                        new SnapshotManager(config, zab, writer, snapshots, storage.snapshots()),
                         environment.past(),
                         new SnapshotDownloads(storage.snapshots(), environment.peers()),
                         System::nanoTime,
@@ -338,9 +339,9 @@ public final class ReplicatedServer implements ZabServer {
             release();
             released.countDown();
         } else if (thread != Thread.currentThread()) { // otherwise the first waits for this thread
-            Threads.await(released);
+            EngineThreads.await(released);
         }
-        Threads.join(thread);
+        EngineThreads.join(thread);
     }
 
     private void release() {
@@ -351,7 +352,7 @@ public final class ReplicatedServer implements ZabServer {
         }
         environment.ticker().close();
         environment.peers().close();
-        Threads.join(thread);
+        EngineThreads.join(thread);
         LogWriter writer = logWriter;
         if (writer != null) {
             writer.close();

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 final class SubmissionRouter implements TxnFormat.Origins {
     private final int self;
     private final Inbox inbox;
-    private final OpenSubmissions openSubmissions;
+    private final PendingSubmissions openSubmissions;
     private final PeerLinks links;
     private final Primary primary;
     private final Encoder encoder = new Encoder();
@@ -40,7 +40,7 @@ final class SubmissionRouter implements TxnFormat.Origins {
 
     private boolean mustResend;
 
-    SubmissionRouter(EngineParts parts, PeerLinks links) {
+    SubmissionRouter(EngineComponents parts, PeerLinks links) {
         self = parts.config().zab().self();
         inbox = parts.inbox();
         openSubmissions = parts.openSubmissions();

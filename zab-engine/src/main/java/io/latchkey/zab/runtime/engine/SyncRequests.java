@@ -16,13 +16,17 @@ final class SyncRequests {
     private final long pendingMax;
     private final PeerLinks links;
     private final SubmissionRouter submissions;
-    private final Publisher publisher;
+    private final BatchPublisher publisher;
     private final SyncQueue queue = new SyncQueue();
     private final SyncConfirmations confirmations;
 
     /** @param pendingMax syncs of all servers that may wait; a server that asks for more loses its link */
     SyncRequests(
-            EngineParts parts, PeerLinks links, SubmissionRouter submissions, Publisher publisher, long pendingMax) {
+            EngineComponents parts,
+            PeerLinks links,
+            SubmissionRouter submissions,
+            BatchPublisher publisher,
+            long pendingMax) {
         self = parts.config().zab().self();
         this.pendingMax = pendingMax;
         this.links = links;

@@ -8,7 +8,7 @@
  * with all that was committed ({@code Publisher}).
  *
  * <p>A client's request is a <i>submission</i> from the moment when the engine takes it until it is answered.
- * {@code SubmissionRouter} brings it to the leader, {@code OpenSubmissions} knows who waits for it. When the leader is
+ * {@code SubmissionRouter} brings it to the leader, {@code PendingSubmissions} knows who waits for it. When the leader is
  * lost, both keep it for the next one, for as long as {@code ElectionGrace} allows.
  *
  * <p>Everything here happens on the engine's turn, except where a method says that any thread may call it.

@@ -3,7 +3,7 @@ package io.latchkey.zab.runtime.leader;
 import io.latchkey.protocol.ErrorCode;
 import io.latchkey.zab.codec.Encoder;
 import io.latchkey.zab.codec.QuorumFormat;
-import io.latchkey.zab.core.Check;
+import io.latchkey.zab.core.Invariants;
 import io.latchkey.zab.core.QuorumConfig;
 import io.latchkey.zab.core.Zab;
 import io.latchkey.zab.core.Zxid;
@@ -14,10 +14,10 @@ import io.latchkey.zab.runtime.peers.PeerFrame;
 import io.latchkey.zab.tree.Change;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.DataTree.Applied;
-import io.latchkey.zab.tree.NewBeginning;
 import io.latchkey.zab.tree.NodeKind;
 import io.latchkey.zab.tree.Preparer;
 import io.latchkey.zab.tree.Request;
+import io.latchkey.zab.tree.RestoreMarker;
 import io.latchkey.zab.tree.Result;
 import io.latchkey.zab.tree.Session;
 import io.latchkey.zab.tree.Submission;
@@ -127,7 +127,7 @@ public final class Primary {
         epoch = newEpoch;
         ahead = committed;
         forget();
-        Request beginning = NewBeginning.firstRequest(committed);
+        Request beginning = RestoreMarker.firstRequest(committed);
         if (beginning != null) {
             waiting.add(new Waiting(self, 0, Submission.ofServer(beginning))); // nothing is proposed before it
         }
@@ -205,7 +205,7 @@ public final class Primary {
         }
         QuorumConfig config = prepared.applied().result() instanceof Result.Failed ? null : step.config();
         boolean proposed = zab.onPropose(frame, ROOM, config);
-        Check.that(proposed, "the next zxid can be proposed");
+        Invariants.that(proposed, "the next zxid can be proposed");
         proposalBytes = proposalBytes.with(frame.length - ROOM);
         inFlight.add(new Proposed(zxid, prepared));
         ahead = prepared.applied().tree();

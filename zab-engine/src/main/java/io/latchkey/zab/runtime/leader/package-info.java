@@ -8,7 +8,7 @@
  *
  * <p>None of this is replicated. A new leader starts with full timeouts, so nothing ends too early.
  *
- * <p>How leadership goes from one server to another without an election is told in {@code core.HandOver}.
+ * <p>How leadership goes from one server to another without an election is told in {@code core.LeadershipTransfer}.
  */
 @NullMarked
 package io.latchkey.zab.runtime.leader;

@@ -4,10 +4,10 @@ import io.latchkey.zab.runtime.EngineStatus.DiskStatus;
 import io.latchkey.zab.runtime.EngineStatus.DurationCounts;
 import io.latchkey.zab.runtime.EngineStatus.Measurements;
 import io.latchkey.zab.runtime.ZabServer.TurnRunner;
+import io.latchkey.zab.runtime.dispatch.DeferredTurn;
+import io.latchkey.zab.runtime.dispatch.EngineThreads;
 import io.latchkey.zab.runtime.dispatch.Inbox;
-import io.latchkey.zab.runtime.dispatch.PromisedTurn;
-import io.latchkey.zab.runtime.dispatch.Threads;
-import io.latchkey.zab.storage.DiskLoop;
+import io.latchkey.zab.storage.AsyncDiskIo;
 import io.latchkey.zab.storage.DiskSpace;
 import io.latchkey.zab.storage.Journal;
 import io.latchkey.zab.storage.Storage;
@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  * Writes the journal on a thread of its own. Everything that gathered during the last sync is written and synced
  * together, so batches grow with the load and nobody waits for a timer.
  *
- * <p>A few transactions that come on the thread of a {@link DiskLoop} while nothing is written are left to that loop,
+ * <p>A few transactions that come on the thread of a {@link AsyncDiskIo} while nothing is written are left to that loop,
  * which is sooner told of their end. The journal is then its own until that end.
  *
  * <p>After a write or sync that failed, nobody knows what is on disk, and a second try may succeed without the data of
@@ -50,13 +50,13 @@ public final class LogWriter implements TurnRunner {
     private final DiskGauge gauge;
     private final Inbox inbox;
     private final LongSupplier nanoClock;
-    private final DiskLoop loop;
+    private final AsyncDiskIo loop;
     private final Thread thread;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition arrival = lock.newCondition();
     private List<Write> writes = new ArrayList<>();
     private List<Write> written = new ArrayList<>(); // of whom has the journal
-    private final PromisedTurn turn = new PromisedTurn(); // log thread
+    private final DeferredTurn turn = new DeferredTurn(); // log thread
     private final List<Write> afterwards = new ArrayList<>();
     private long lastTicket;
     private long bytes;
@@ -78,7 +78,7 @@ public final class LogWriter implements TurnRunner {
     private volatile Measurements syncNanos = Measurements.NONE; // the same
 
     /** @throws IOException if the room on the disk can't be measured */
-    public LogWriter(String name, Storage storage, Inbox inbox, DiskLoop loop, LongSupplier nanoClock)
+    public LogWriter(String name, Storage storage, Inbox inbox, AsyncDiskIo loop, LongSupplier nanoClock)
             throws IOException {
         journal = storage.journal();
         gauge = new DiskGauge(storage);
@@ -310,7 +310,7 @@ public final class LogWriter implements TurnRunner {
         written.clear();
         journalBytes = journal.sizeBytes();
         forget(weight);
-        PromisedTurn next = new PromisedTurn();
+        DeferredTurn next = new DeferredTurn();
         inbox.durable(ticket, next); // before the log thread can have the journal, and tell of more
         boolean more;
         lock.lock();
@@ -370,7 +370,7 @@ public final class LogWriter implements TurnRunner {
         } finally {
             lock.unlock();
         }
-        Threads.join(thread);
+        EngineThreads.join(thread);
     }
 
     /** Watches how full the disks are. Measured on one thread at a time, read on any. */

@@ -1,6 +1,6 @@
 package io.latchkey.zab.runtime.peers;
 
-import io.latchkey.zab.core.Check;
+import io.latchkey.zab.core.Invariants;
 import io.latchkey.zab.core.Message;
 import io.latchkey.zab.core.Proposal;
 import java.util.ArrayList;
@@ -123,7 +123,7 @@ final class LinkWriter implements Message.Receiver {
 
     @Override
     public void onSnap(int from, Message.Snap m) {
-        Check.that(false, "snapshot chunks are sent only when the peer has capacity");
+        Invariants.that(false, "snapshot chunks are sent only when the peer has capacity");
     }
 
     @Override

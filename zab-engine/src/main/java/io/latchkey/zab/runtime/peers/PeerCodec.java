@@ -1,8 +1,8 @@
 package io.latchkey.zab.runtime.peers;
 
+import io.latchkey.zab.codec.BinaryReader;
+import io.latchkey.zab.codec.BinaryWriter;
 import io.latchkey.zab.codec.FormatException;
-import io.latchkey.zab.codec.Input;
-import io.latchkey.zab.codec.Output;
 import io.latchkey.zab.codec.QuorumFormat;
 import io.latchkey.zab.core.Member;
 import io.latchkey.zab.core.Message;
@@ -70,7 +70,7 @@ public final class PeerCodec {
     private PeerCodec() {}
 
     /** A frame of a body that was written to {@code body}. */
-    static byte[] frame(int kind, Output body) {
+    static byte[] frame(int kind, BinaryWriter body) {
         byte[] frame = new byte[HEAD_BYTES + body.size()];
         System.arraycopy(body.array(), 0, frame, HEAD_BYTES, body.size());
         return seal(kind, frame);
@@ -104,14 +104,14 @@ public final class PeerCodec {
     }
 
     private static byte[] reconfigured(Proposal proposal, byte[] config) {
-        Output out = new Output();
+        BinaryWriter out = new BinaryWriter();
         out.signed(proposal.zxid());
         out.nullableBytes(config);
         out.nullableBytes(proposal.txn());
         return frame(RECONFIGURED, out);
     }
 
-    private static Proposal reconfigured(Input in) {
+    private static Proposal reconfigured(BinaryReader in) {
         long zxid = in.signed();
         QuorumConfig config = QuorumFormat.decode(in.bytes());
         byte[] txn = in.bytes();
@@ -126,7 +126,7 @@ public final class PeerCodec {
     }
 
     static byte[] snapshotTail(List<Proposal> proposals) {
-        Output out = new Output();
+        BinaryWriter out = new BinaryWriter();
         out.varint(proposals.size());
         for (Proposal proposal : proposals) {
             out.fixed64(proposal.zxid());
@@ -135,7 +135,7 @@ public final class PeerCodec {
         return frame(SNAPSHOT_TAIL, out);
     }
 
-    private static List<Proposal> snapshotTail(Input in) {
+    private static List<Proposal> snapshotTail(BinaryReader in) {
         int count = in.count();
         List<Proposal> proposals = new ArrayList<>(Math.min(count, 1_024));
         for (int i = 0; i < count; i++) {
@@ -146,7 +146,7 @@ public final class PeerCodec {
     }
 
     public static byte[] answered(PeerFrame.ProposalsAnswered answer) {
-        Output out = new Output();
+        BinaryWriter out = new BinaryWriter();
         out.fixed64(answer.to());
         out.bool(answer.serves());
         out.varint(answer.proposals().size());
@@ -159,7 +159,7 @@ public final class PeerCodec {
         return frame(PROPOSALS_ANSWERED, out);
     }
 
-    private static PeerFrame.ProposalsAnswered answered(Input in) {
+    private static PeerFrame.ProposalsAnswered answered(BinaryReader in) {
         long to = in.fixed64();
         boolean serves = in.bool();
         int count = in.count();
@@ -216,26 +216,26 @@ public final class PeerCodec {
     private static PeerFrame decodeBody(int kind, byte[] frame) {
         return switch (kind) {
             case PROPOSED -> new PeerFrame.Proposed(new Proposal(number(frame, 0), frame, PROPOSED_HEAD_BYTES, null));
-            case RECONFIGURED -> new PeerFrame.Proposed(reconfigured(new Input(rest(frame, 0))));
+            case RECONFIGURED -> new PeerFrame.Proposed(reconfigured(new BinaryReader(rest(frame, 0))));
             case FORWARDED -> new PeerFrame.Forwarded(number(frame, 0), number(frame, 8), number(frame, 16), frame);
             case SNAPSHOT_CHUNK -> new PeerFrame.SnapshotChunk(rest(frame, 0));
             case TOUCHED -> new PeerFrame.Touched(numbers(frame));
             case SYNC_ASKED -> new PeerFrame.SyncAsked(first(frame, 2), number(frame, 8));
             case SYNC_ANSWERED -> new PeerFrame.SyncAnswered(first(frame, 2), number(frame, 8));
             case PROPOSALS_ASKED -> new PeerFrame.ProposalsAsked(first(frame, 2), number(frame, 8));
-            case PROPOSALS_ANSWERED -> answered(new Input(rest(frame, 0)));
+            case PROPOSALS_ANSWERED -> answered(new BinaryReader(rest(frame, 0)));
             case COMMIT_IF_DURABLE ->
                 new PeerFrame.CoreMessage(new Message.CommitIfDurable(first(frame, 2), number(frame, 8)));
             case IDLE -> new PeerFrame.Idle(flag(frame));
             case BOND -> new PeerFrame.Bond(first(frame, 1));
             case SNAPSHOT_START -> snapshotStart(numbers(frame, 5));
             case SNAPSHOT_FROM -> new PeerFrame.SnapshotFrom(first(frame, 2), number(frame, 8));
-            case SNAPSHOT_TAIL -> new PeerFrame.SnapshotTail(snapshotTail(new Input(rest(frame, 0))));
+            case SNAPSHOT_TAIL -> new PeerFrame.SnapshotTail(snapshotTail(new BinaryReader(rest(frame, 0))));
             case SNAPSHOT_TAKEN -> new PeerFrame.SnapshotTaken(first(frame, 1));
             case SNAPSHOT_END -> new PeerFrame.SnapshotEnd(first(frame, 1));
             case SNAPSHOT_CREDIT -> new PeerFrame.SnapshotCredit(chunks(frame));
-            case NOTIFICATION -> new PeerFrame.CoreMessage(notification(new Input(rest(frame, 0))));
-            case ACK_EPOCH -> new PeerFrame.CoreMessage(ackEpoch(new Input(rest(frame, 0))));
+            case NOTIFICATION -> new PeerFrame.CoreMessage(notification(new BinaryReader(rest(frame, 0))));
+            case ACK_EPOCH -> new PeerFrame.CoreMessage(ackEpoch(new BinaryReader(rest(frame, 0))));
             default -> new PeerFrame.CoreMessage(plainMessage(kind, frame));
         };
     }
@@ -262,8 +262,8 @@ public final class PeerCodec {
         };
     }
 
-    static Output write(Message.Notification m) {
-        Output out = new Output();
+    static BinaryWriter write(Message.Notification m) {
+        BinaryWriter out = new BinaryWriter();
         out.signed(m.round());
         out.signed(m.vote().currentEpoch());
         out.signed(m.vote().lastZxid());
@@ -274,7 +274,7 @@ public final class PeerCodec {
         return out;
     }
 
-    private static Message.Notification notification(Input in) {
+    private static Message.Notification notification(BinaryReader in) {
         long round = in.signed();
         Vote vote = new Vote(in.signed(), in.signed(), in.signedInt());
         Role role = role(in);
@@ -300,7 +300,7 @@ public final class PeerCodec {
         };
     }
 
-    private static Role role(Input in) {
+    private static Role role(BinaryReader in) {
         int code = in.u8();
         return switch (code) {
             case 0 -> Role.LOOKING;
@@ -310,8 +310,8 @@ public final class PeerCodec {
         };
     }
 
-    static Output write(Message.AckEpoch m) {
-        Output out = new Output();
+    static BinaryWriter write(Message.AckEpoch m) {
+        BinaryWriter out = new BinaryWriter();
         out.signed(m.bond());
         out.signed(m.currentEpoch());
         out.varint(m.epochEnds().size());
@@ -321,7 +321,7 @@ public final class PeerCodec {
         return out;
     }
 
-    private static Message.AckEpoch ackEpoch(Input in) {
+    private static Message.AckEpoch ackEpoch(BinaryReader in) {
         long bond = in.signed();
         long currentEpoch = in.signed();
         int count = in.count();

@@ -4,7 +4,7 @@ import io.latchkey.zab.codec.FormatException;
 import io.latchkey.zab.core.Message;
 import io.latchkey.zab.core.QuorumConfig;
 import io.latchkey.zab.runtime.PeerTransport;
-import io.latchkey.zab.runtime.dispatch.Mailbox;
+import io.latchkey.zab.runtime.dispatch.PeerFrameQueue;
 import io.latchkey.zab.runtime.dispatch.TurnBudget;
 import io.latchkey.zab.tree.DataTree;
 import java.util.Arrays;
@@ -74,10 +74,10 @@ public final class PeerLinks implements LinkReader.SnapshotHandler {
         this.heldBytesMax = heldBytesMax;
     }
 
-    /** Number of the peer's link, or {@link Mailbox#NO_LINK}. */
+    /** Number of the peer's link, or {@link PeerFrameQueue#NO_LINK}. */
     public long number(int peer) {
         Link link = links[peer];
-        return link == null ? Mailbox.NO_LINK : link.number;
+        return link == null ? PeerFrameQueue.NO_LINK : link.number;
     }
 
     /** Of the peer protocol that is spoken with this peer; 0 if there is no link. */

@@ -6,10 +6,10 @@ import io.latchkey.zab.codec.TxnFormat;
 import io.latchkey.zab.core.Proposal;
 import io.latchkey.zab.core.Zxid;
 import io.latchkey.zab.runtime.PeerTransport;
-import io.latchkey.zab.runtime.dispatch.Threads;
+import io.latchkey.zab.runtime.dispatch.EngineThreads;
 import io.latchkey.zab.storage.SnapshotStore;
 import io.latchkey.zab.tree.DataTree;
-import io.latchkey.zab.tree.Inconsistency;
+import io.latchkey.zab.tree.InconsistentStateException;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -188,7 +188,7 @@ final class SnapshotDownload {
     }
 
     void join() {
-        Threads.join(thread);
+        EngineThreads.join(thread);
     }
 
     private void run() {
@@ -198,9 +198,9 @@ final class SnapshotDownload {
             for (Attempt next = awaitWhole(null); ; next = awaitWhole(next)) {
                 complete(next, tree, draft);
             }
-        } catch (TransferCancelled e) {
+        } catch (TransferCancelledException e) {
             log.debug("the snapshot {} is {}", Zxid.toString(base), kept ? "here" : "no longer needed");
-        } catch (IOException | RuntimeException | Inconsistency e) {
+        } catch (IOException | RuntimeException | InconsistentStateException e) {
             fail(e);
         }
         tidy(draft);
@@ -217,14 +217,14 @@ final class SnapshotDownload {
     }
 
     /** Waits until all of an attempt is here, other than that one. */
-    private Attempt awaitWhole(@Nullable Attempt done) throws TransferCancelled {
+    private Attempt awaitWhole(@Nullable Attempt done) throws TransferCancelledException {
         lock.lock();
         try {
             while (!cancelled && (attempt == null || attempt == done || !attempt.isWhole())) {
                 change.awaitUninterruptibly();
             }
             if (cancelled || attempt == null) {
-                throw new TransferCancelled();
+                throw new TransferCancelledException();
             }
             return attempt;
         } finally {
@@ -388,7 +388,7 @@ final class SnapshotDownload {
         }
 
         @Override
-        public int read() throws TransferCancelled {
+        public int read() throws TransferCancelledException {
             byte[] one = new byte[1];
             int count = read(one, 0, 1);
             return count < 0 ? -1 : one[0] & 0xff;
@@ -396,7 +396,7 @@ final class SnapshotDownload {
 
         /** Waits for a chunk; never at the end. */
         @Override
-        public int read(byte[] bytes, int from, int length) throws TransferCancelled {
+        public int read(byte[] bytes, int from, int length) throws TransferCancelledException {
             if (length == 0) {
                 return 0;
             }
@@ -413,14 +413,14 @@ final class SnapshotDownload {
             return count;
         }
 
-        private byte[] await() throws TransferCancelled {
+        private byte[] await() throws TransferCancelledException {
             lock.lock();
             try {
                 while (chunks.isEmpty() && !cancelled) {
                     arrival.awaitUninterruptibly();
                 }
                 if (cancelled) {
-                    throw new TransferCancelled();
+                    throw new TransferCancelledException();
                 }
                 return chunks.remove();
             } finally {

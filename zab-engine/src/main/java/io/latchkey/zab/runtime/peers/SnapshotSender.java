@@ -3,8 +3,8 @@ package io.latchkey.zab.runtime.peers;
 import io.latchkey.zab.codec.TreeFormat;
 import io.latchkey.zab.core.Proposal;
 import io.latchkey.zab.runtime.PeerTransport;
+import io.latchkey.zab.runtime.dispatch.EngineThreads;
 import io.latchkey.zab.runtime.dispatch.Inbox;
-import io.latchkey.zab.runtime.dispatch.Threads;
 import io.latchkey.zab.runtime.snapshots.RateLimit;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -98,7 +98,7 @@ final class SnapshotSender {
 
     void join() {
         if (started) {
-            Threads.join(thread);
+            EngineThreads.join(thread);
         }
     }
 
@@ -113,7 +113,7 @@ final class SnapshotSender {
             }
             sendTail();
             awaitTaken();
-        } catch (TransferCancelled e) {
+        } catch (TransferCancelledException e) {
             return;
         } catch (IOException | RuntimeException | Error e) {
             inbox.fail(e);
@@ -127,13 +127,13 @@ final class SnapshotSender {
      * Sends a chunk, unless the peer has it already. Equal trees give equal bytes, so the chunks from before a break
      * are made again, not kept.
      */
-    private void sendChunk(byte[] chunk) throws TransferCancelled {
+    private void sendChunk(byte[] chunk) throws TransferCancelledException {
         if (index++ >= first) {
             send(PeerCodec.chunk(chunk));
         }
     }
 
-    private void sendTail() throws TransferCancelled {
+    private void sendTail() throws TransferCancelledException {
         List<Proposal> batch = new ArrayList<>();
         int bytes = 0;
         for (Proposal proposal : offer.tail()) {
@@ -150,13 +150,13 @@ final class SnapshotSender {
         }
     }
 
-    private void send(byte[] frame) throws TransferCancelled {
+    private void send(byte[] frame) throws TransferCancelledException {
         awaitCredit();
         transport.send(peer, link, List.of(frame));
         pace.after(frame.length);
     }
 
-    private void awaitCredit() throws TransferCancelled {
+    private void awaitCredit() throws TransferCancelledException {
         lock.lock();
         try {
             while (credit == 0 && !cancelled) {
@@ -169,7 +169,7 @@ final class SnapshotSender {
         }
     }
 
-    private void awaitTaken() throws TransferCancelled {
+    private void awaitTaken() throws TransferCancelledException {
         lock.lock();
         try {
             while (!taken && !cancelled) {
@@ -181,9 +181,9 @@ final class SnapshotSender {
         }
     }
 
-    private void checkNotCancelled() throws TransferCancelled {
+    private void checkNotCancelled() throws TransferCancelledException {
         if (cancelled) {
-            throw new TransferCancelled();
+            throw new TransferCancelledException();
         }
     }
 

@@ -6,7 +6,7 @@ import io.latchkey.zab.core.Zxid;
 import io.latchkey.zab.runtime.PeerTransport;
 import io.latchkey.zab.runtime.peers.PeerCodec;
 import io.latchkey.zab.runtime.peers.PeerFrame;
-import io.latchkey.zab.storage.MissingProposals;
+import io.latchkey.zab.storage.MissingProposalsException;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -30,7 +30,7 @@ public final class PeerRepair implements PeerTransport.Listener {
     private final PeerTransport transport;
     private final String request; // for people
     private List<Proposal> left; // that this server can give to others
-    private ProposalSearch search;
+    private ProposalFetcher search;
     private final Map<Integer, Long> links = new TreeMap<>(); // by peer
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition change = lock.newCondition();
@@ -39,24 +39,24 @@ public final class PeerRepair implements PeerTransport.Listener {
     private volatile String waitsFor;
     private volatile PeerTransport.@Nullable Listener nextListener;
 
-    /** @param bytesMax see {@link ProposalSearch} */
-    public PeerRepair(int self, PeerTransport transport, MissingProposals lost, long bytesMax) {
+    /** @param bytesMax see {@link ProposalFetcher} */
+    public PeerRepair(int self, PeerTransport transport, MissingProposalsException lost, long bytesMax) {
         this.self = self;
         this.transport = transport;
         request = lost.what() + ". Server " + self + " is fetching " + names(lost.zxids())
                 + " from its peers before it rejoins the cluster";
         waitsFor = request;
         left = lost.left();
-        search = new ProposalSearch(lost.zxids(), bytesMax);
+        search = new ProposalFetcher(lost.zxids(), bytesMax);
     }
 
-    /** Waits as long as it takes; {@link ProposalSearch.Outcome#OPEN} if it was closed before there was an outcome. */
-    public ProposalSearch.Outcome await() {
+    /** Waits as long as it takes; {@link ProposalFetcher.Outcome#OPEN} if it was closed before there was an outcome. */
+    public ProposalFetcher.Outcome await() {
         lock.lock();
         try {
             tell(request);
             long left = ROUND_NANOS;
-            while (!closed && search.outcome() == ProposalSearch.Outcome.OPEN) {
+            while (!closed && search.outcome() == ProposalFetcher.Outcome.OPEN) {
                 if (left <= 0) {
                     logServersWithout();
                     search.askAgain();
@@ -65,9 +65,9 @@ public final class PeerRepair implements PeerTransport.Listener {
                 }
                 left = change.awaitNanos(left);
             }
-            return closed ? ProposalSearch.Outcome.OPEN : search.outcome();
+            return closed ? ProposalFetcher.Outcome.OPEN : search.outcome();
         } catch (InterruptedException e) {
-            return ProposalSearch.Outcome.OPEN; // only who wants the process to end interrupts this thread
+            return ProposalFetcher.Outcome.OPEN; // only who wants the process to end interrupts this thread
         } finally {
             lock.unlock();
         }
@@ -129,7 +129,7 @@ public final class PeerRepair implements PeerTransport.Listener {
             links.forEach(transport::reset);
             links.clear();
             left = List.of(); // the engine has them too
-            search = new ProposalSearch(List.of());
+            search = new ProposalFetcher(List.of());
         } finally {
             lock.unlock();
         }
@@ -190,7 +190,7 @@ public final class PeerRepair implements PeerTransport.Listener {
     /** Ignores frames that are meant for an engine: the peers send them again on the next link. */
     private void read(int peer, long link, PeerFrame frame) {
         if (frame instanceof PeerFrame.ProposalsAsked asked) {
-            transport.send(peer, link, List.of(PeerCodec.answered(ProposalAnswers.answer(asked, left, false))));
+            transport.send(peer, link, List.of(PeerCodec.answered(ProposalFetchHandler.answer(asked, left, false))));
         } else if (frame instanceof PeerFrame.ProposalsAnswered answered) {
             search.answered(peer, answered);
             ask(peer);

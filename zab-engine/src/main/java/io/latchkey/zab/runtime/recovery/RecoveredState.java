@@ -2,14 +2,14 @@ package io.latchkey.zab.runtime.recovery;
 
 import io.latchkey.zab.codec.ChunkReader;
 import io.latchkey.zab.codec.FormatException;
-import io.latchkey.zab.codec.TreeAssembly;
+import io.latchkey.zab.codec.TreeAssembler;
 import io.latchkey.zab.codec.TxnFormat;
 import io.latchkey.zab.core.DurableState;
 import io.latchkey.zab.core.Proposal;
 import io.latchkey.zab.core.Zxid;
-import io.latchkey.zab.runtime.dispatch.Threads;
-import io.latchkey.zab.storage.Corruption;
-import io.latchkey.zab.storage.MissingProposals;
+import io.latchkey.zab.runtime.dispatch.EngineThreads;
+import io.latchkey.zab.storage.CorruptDataException;
+import io.latchkey.zab.storage.MissingProposalsException;
 import io.latchkey.zab.storage.Storage;
 import io.latchkey.zab.tree.DataTree;
 import java.io.EOFException;
@@ -25,13 +25,13 @@ import org.jspecify.annotations.Nullable;
 public record RecoveredState(DurableState disk, DataTree tree) {
     /**
      * @param alone there is no other copy: nothing is set aside
-     * @throws MissingProposals if others may have what the disk has lost
+     * @throws MissingProposalsException if others may have what the disk has lost
      */
     public static RecoveredState from(Storage storage, boolean alone) throws IOException {
         DurableState disk = storage.recover();
         try {
             return new RecoveredState(disk, readTree(storage, disk));
-        } catch (Corruption e) {
+        } catch (CorruptDataException e) {
             if (alone) {
                 throw e;
             }
@@ -49,23 +49,23 @@ public record RecoveredState(DurableState disk, DataTree tree) {
         try {
             DataTree tree = storage.snapshots().read(zxid, ParallelTreeReader::read);
             if (tree.zxid() != zxid) {
-                throw new Corruption(
+                throw new CorruptDataException(
                         "snapshot " + Zxid.toString(zxid) + " contains the tree at " + Zxid.toString(tree.zxid()));
             }
             checkAgainstLog(tree, disk.log());
             return tree;
         } catch (FormatException | EOFException e) {
-            throw new Corruption("cannot read snapshot " + Zxid.toString(zxid) + ": " + e.getMessage(), e);
+            throw new CorruptDataException("cannot read snapshot " + Zxid.toString(zxid) + ": " + e.getMessage(), e);
         }
     }
 
     /** The journal mostly still has the transaction that led to the snapshot, and that names the digest. */
-    private static void checkAgainstLog(DataTree tree, List<Proposal> log) throws Corruption {
+    private static void checkAgainstLog(DataTree tree, List<Proposal> log) throws CorruptDataException {
         for (int i = log.size() - 1; i >= 0 && log.get(i).zxid() >= tree.zxid(); i--) {
             if (log.get(i).zxid() == tree.zxid()) {
                 long expected = TxnFormat.decode(log.get(i).txn()).digest();
                 if (expected != tree.digest()) {
-                    throw new Corruption(
+                    throw new CorruptDataException(
                             "snapshot " + Zxid.toString(tree.zxid()) + " has digest " + Long.toHexString(tree.digest())
                                     + ", but the journal expects " + Long.toHexString(expected));
                 }
@@ -107,12 +107,12 @@ public record RecoveredState(DurableState disk, DataTree tree) {
                 return intake.putTogether();
             } finally {
                 intake.abandon();
-                Threads.join(helper); // the stream is the caller's again
+                EngineThreads.join(helper); // the stream is the caller's again
             }
         }
 
         private DataTree putTogether() throws IOException {
-            TreeAssembly assembly = new TreeAssembly();
+            TreeAssembler assembly = new TreeAssembler();
             for (byte[] chunk = next(); chunk != null; chunk = next()) {
                 assembly.add(chunk);
             }

@@ -9,11 +9,11 @@
  * then it has no vote until a leader readmits it, and if two of three servers do so, nobody can lead. So the server
  * gets the proposals back before it takes part in anything:
  * <ol>
- *   <li>{@code storage.LostRecords} finds out which proposals are missing. Records are numbered, so their count is
+ *   <li>{@code storage.JournalLossAnalyzer} finds out which proposals are missing. Records are numbered, so their count is
  *       certain; if the history goes on behind them without a gap, their zxids are certain too. {@code Storage.recover}
- *       then throws {@code MissingProposals}.
+ *       then throws {@code MissingProposalsException}.
  *   <li>{@link PeerRepair} listens to the links in place of an engine, and asks each server for what is missing
- *       ({@link ProposalSearch}). All others answer, whether they serve or not ({@link ProposalAnswers}), and so does
+ *       ({@link ProposalFetcher}). All others answer, whether they serve or not ({@link ProposalFetchHandler}), and so does
  *       one that repairs its own journal at the same time.
  *   <li>{@code Storage.repair} writes the damaged segments anew ({@code storage.JournalRepair},
  *       {@code storage.SegmentRepair}). Each new file is durable before it replaces the old one.

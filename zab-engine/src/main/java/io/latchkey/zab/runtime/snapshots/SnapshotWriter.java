@@ -1,8 +1,8 @@
 package io.latchkey.zab.runtime.snapshots;
 
 import io.latchkey.zab.codec.TreeFormat;
+import io.latchkey.zab.runtime.dispatch.EngineThreads;
 import io.latchkey.zab.runtime.dispatch.Inbox;
-import io.latchkey.zab.runtime.dispatch.Threads;
 import io.latchkey.zab.storage.SnapshotStore;
 import io.latchkey.zab.tree.DataTree;
 import java.io.FilterOutputStream;
@@ -104,7 +104,7 @@ public final class SnapshotWriter {
         } finally {
             lock.unlock();
         }
-        Threads.join(thread);
+        EngineThreads.join(thread);
     }
 
     /** A snapshot may take long, and nobody needs it any more once the server is closed. */

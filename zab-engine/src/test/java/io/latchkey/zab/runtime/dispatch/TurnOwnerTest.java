@@ -42,7 +42,7 @@ class TurnOwnerTest {
                 }
             },
             "mine");
-    private final PromisedTurn clock = new PromisedTurn();
+    private final DeferredTurn clock = new DeferredTurn();
     private final Thread engine = new Thread(this::runEngine, "engine");
 
     private void runEngine() {

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.latchkey.zab.codec.TxnFormat;
 import io.latchkey.zab.core.Proposal;
 import io.latchkey.zab.core.Zxid;
-import io.latchkey.zab.runtime.Divergence;
 import io.latchkey.zab.runtime.EngineConfig;
 import io.latchkey.zab.runtime.PeerTransport;
+import io.latchkey.zab.runtime.StateDivergenceException;
 import io.latchkey.zab.runtime.ZabServer.Committed;
 import io.latchkey.zab.storage.Journal;
 import io.latchkey.zab.storage.Journal.JournalRecord;
@@ -105,7 +105,7 @@ class DiskFailureTest {
         storage.disk.close();
 
         solo.start();
-        assertThat(Recorder.await(solo.stopped)).isInstanceOf(Divergence.class);
+        assertThat(Recorder.await(solo.stopped)).isInstanceOf(StateDivergenceException.class);
         solo.close();
         assertThat(solo.fatal).hasSize(1);
         assertThat(solo.recorder.batches()).noneMatch(batch -> batch.state().serving());

@@ -16,9 +16,9 @@ import io.latchkey.zab.tree.Change;
 import io.latchkey.zab.tree.CreateMode;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.Leader;
-import io.latchkey.zab.tree.NewBeginning;
 import io.latchkey.zab.tree.Request;
-import io.latchkey.zab.tree.Restoration;
+import io.latchkey.zab.tree.RestoreMarker;
+import io.latchkey.zab.tree.RestoredTreeFactory;
 import io.latchkey.zab.tree.Result;
 import io.latchkey.zab.tree.Submission;
 import io.latchkey.zab.tree.TimeToLive;
@@ -97,7 +97,7 @@ class LeaderDutiesTest {
     /** Otherwise a client could take it for a part of the data that a backup has replaced. */
     @Test
     void nothing_happens_to_restored_data_before_they_have_a_beginning() throws IOException {
-        DataTree tree = new Restoration(List.of()).of(DataTree.empty(), Zxid.of(70_000, 1), List.of());
+        DataTree tree = new RestoredTreeFactory(List.of()).of(DataTree.empty(), Zxid.of(70_000, 1), List.of());
         disk.recover();
         disk.snapshots().write(tree.zxid(), out -> TreeFormat.write(tree, out));
         disk.journal().append(new JournalRecord.Epochs(80_000, 70_000, 0));
@@ -108,8 +108,8 @@ class LeaderDutiesTest {
                 solo.recorder.submit(solo.server, Submission.ofServer(Requests.create("/a", "x")));
         solo.tick(1);
         assertThat(Recorder.await(write).zxid()).isEqualTo(Zxid.of(80_001, 2));
-        assertThat(NewBeginning.firstRequest(tree)).isNotNull();
-        assertThat(NewBeginning.firstRequest(solo.recorder.committed().get(0).tree()))
+        assertThat(RestoreMarker.firstRequest(tree)).isNotNull();
+        assertThat(RestoreMarker.firstRequest(solo.recorder.committed().get(0).tree()))
                 .isNull();
     }
 

@@ -3,7 +3,7 @@ package io.latchkey.zab.runtime.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.zab.runtime.ZabServer.Committed;
-import io.latchkey.zab.runtime.dispatch.Threads;
+import io.latchkey.zab.runtime.dispatch.EngineThreads;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.Request;
 import io.latchkey.zab.tree.Result;
@@ -100,7 +100,7 @@ final class Load implements AutoCloseable {
     /** No more writes. */
     void pause() {
         stopped = true;
-        threads.forEach(Threads::join);
+        threads.forEach(EngineThreads::join);
     }
 
     /** No more writes; and everything acknowledged is in all trees, which are equal. */

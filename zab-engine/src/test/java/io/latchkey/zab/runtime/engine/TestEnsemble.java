@@ -43,7 +43,7 @@ final class TestEnsemble implements AutoCloseable {
     private final Function<EngineConfig, Ticker> tickers;
     private final IntFunction<Storage> storageOf;
     private final MemoryStorage[] disks = new MemoryStorage[IDS + 1];
-    private final AtomicReferenceArray<SpacedStorage> storages = new AtomicReferenceArray<>(IDS + 1);
+    private final AtomicReferenceArray<LimitedSpaceStorage> storages = new AtomicReferenceArray<>(IDS + 1);
     private final AtomicReferenceArray<@Nullable Member> members = new AtomicReferenceArray<>(IDS + 1);
 
     TestEnsemble(UnaryOperator<EngineConfig> tuning) {
@@ -132,7 +132,7 @@ final class TestEnsemble implements AutoCloseable {
                 tuning.apply(new EngineConfig(zab, 10, 10, 1_000, 10_000, 64 << 20, 100_000, 1 << 28, 3, 3_000));
         CompletableFuture<Throwable> fatal = new CompletableFuture<>();
         Ticker ticker = tickers.apply(config);
-        SpacedStorage storage = new SpacedStorage(storageOf.apply(id));
+        LimitedSpaceStorage storage = new LimitedSpaceStorage(storageOf.apply(id));
         storages.set(id, storage);
         EngineEnvironment environment =
                 new EngineEnvironment(storage, network.transport(id), ticker, System::currentTimeMillis);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.latchkey.zab.runtime.PeerTransport;
 import io.latchkey.zab.runtime.dispatch.Inbox;
 import io.latchkey.zab.runtime.engine.FaultyStorage;
-import io.latchkey.zab.storage.DiskLoop;
+import io.latchkey.zab.storage.AsyncDiskIo;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -18,7 +18,7 @@ class LogWriterTest {
     private LogWriter started() throws IOException {
         storage.recover();
         LogWriter writer = new LogWriter(
-                "log", storage, new Inbox(1, 1 << 20, PeerTransport.none()), DiskLoop.NONE, System::nanoTime);
+                "log", storage, new Inbox(1, 1 << 20, PeerTransport.none()), AsyncDiskIo.NONE, System::nanoTime);
         writer.start();
         return writer;
     }

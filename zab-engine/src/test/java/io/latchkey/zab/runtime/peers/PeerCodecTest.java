@@ -3,8 +3,8 @@ package io.latchkey.zab.runtime.peers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.latchkey.zab.codec.BinaryWriter;
 import io.latchkey.zab.codec.FormatException;
-import io.latchkey.zab.codec.Output;
 import io.latchkey.zab.core.Member;
 import io.latchkey.zab.core.Message;
 import io.latchkey.zab.core.Proposal;
@@ -326,7 +326,7 @@ class PeerCodecTest {
         Random luck = new Random(2);
         int refused = 0;
         for (int round = 0; round < 50_000; round++) {
-            Output body = new Output();
+            BinaryWriter body = new BinaryWriter();
             int length = luck.nextInt(40);
             for (int i = 0; i < length; i++) {
                 body.u8(luck.nextInt(256));

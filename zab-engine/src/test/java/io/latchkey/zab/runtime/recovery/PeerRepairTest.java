@@ -6,8 +6,8 @@ import io.latchkey.zab.core.Proposal;
 import io.latchkey.zab.runtime.PeerTransport;
 import io.latchkey.zab.runtime.peers.PeerCodec;
 import io.latchkey.zab.runtime.peers.PeerFrame;
-import io.latchkey.zab.storage.Corruption;
-import io.latchkey.zab.storage.MissingProposals;
+import io.latchkey.zab.storage.CorruptDataException;
+import io.latchkey.zab.storage.MissingProposalsException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -19,7 +19,7 @@ class PeerRepairTest {
     private final PeerRepair peerRepair = new PeerRepair(
             1,
             PeerTransport.none(),
-            new MissingProposals(new Corruption("the journal is corrupt"), List.of(LOST), List.of()),
+            new MissingProposalsException(new CorruptDataException("the journal is corrupt"), List.of(LOST), List.of()),
             1_000);
 
     /** Peers may be quicker than the thread that waits for them. */
@@ -29,20 +29,20 @@ class PeerRepairTest {
         peerRepair.onLinkUp(PEER, LINK, PeerTransport.REPAIR_VERSION);
         assertThat(peerRepair.waitsFor()).contains("is fetching proposal 1:11");
         peerRepair.onFrame(PEER, LINK, PeerCodec.answered(new PeerFrame.ProposalsAnswered(LOST, false, List.of(copy))));
-        assertThat(peerRepair.await()).isEqualTo(ProposalSearch.Outcome.FOUND);
+        assertThat(peerRepair.await()).isEqualTo(ProposalFetcher.Outcome.FOUND);
         assertThat(peerRepair.found()).extracting(Proposal::zxid).containsExactly(LOST);
     }
 
     @Test
     void more_than_there_is_memory_for_is_left_to_a_snapshot_if_the_others_serve() {
-        assertThat(outcomeOf(1_000, true)).isEqualTo(ProposalSearch.Outcome.OPEN);
-        assertThat(outcomeOf(1_001, true)).isEqualTo(ProposalSearch.Outcome.NEEDLESS);
-        assertThat(outcomeOf(1_001, false)).as("nobody has a snapshot to give").isEqualTo(ProposalSearch.Outcome.OPEN);
+        assertThat(outcomeOf(1_000, true)).isEqualTo(ProposalFetcher.Outcome.OPEN);
+        assertThat(outcomeOf(1_001, true)).isEqualTo(ProposalFetcher.Outcome.NEEDLESS);
+        assertThat(outcomeOf(1_001, false)).as("nobody has a snapshot to give").isEqualTo(ProposalFetcher.Outcome.OPEN);
     }
 
     /** Of two that are missing, one has come. */
-    private static ProposalSearch.Outcome outcomeOf(int bytes, boolean serves) {
-        ProposalSearch search = new ProposalSearch(List.of(LOST, LOST + 1), 1_000);
+    private static ProposalFetcher.Outcome outcomeOf(int bytes, boolean serves) {
+        ProposalFetcher search = new ProposalFetcher(List.of(LOST, LOST + 1), 1_000);
         search.linkUp(PEER, PeerTransport.REPAIR_VERSION);
         search.ask(PEER);
         search.answered(

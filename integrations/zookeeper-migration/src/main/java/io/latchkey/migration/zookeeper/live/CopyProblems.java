@@ -1,6 +1,6 @@
 package io.latchkey.migration.zookeeper.live;
 
-import io.latchkey.client.internal.session.Code;
+import io.latchkey.client.internal.session.ResultCode;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -12,16 +12,16 @@ final class CopyProblems {
     private boolean told;
 
     /** Who has refused what. */
-    record Refusal(Remote where, Code code) {
+    record Refusal(EnsembleConnection where, ResultCode code) {
         private String describe(String path) {
             return where.name + " rejected " + path + " (" + code + ")";
         }
 
         private String advice() {
-            if (code == Code.NO_NODE) {
+            if (code == ResultCode.NO_NODE) {
                 return ": the chroot path of the connect string does not exist; create it first";
             }
-            return code != Code.NO_AUTH
+            return code != ResultCode.NO_AUTH
                     ? ""
                     : where.provesName()
                             ? ": the authenticated user is not the superuser; see --super-file"
@@ -29,7 +29,7 @@ final class CopyProblems {
         }
     }
 
-    void add(Remote where, String path, Code code) {
+    void add(EnsembleConnection where, String path, ResultCode code) {
         refusals.put(path, new Refusal(where, code));
     }
 

@@ -2,15 +2,15 @@ package io.latchkey.migration.zookeeper.live;
 
 import io.latchkey.client.ClientOptions;
 import io.latchkey.client.ServiceUnavailableException;
-import io.latchkey.client.internal.session.Code;
-import io.latchkey.client.internal.session.Outcome;
+import io.latchkey.client.internal.session.RequestResult;
+import io.latchkey.client.internal.session.ResultCode;
 import io.latchkey.client.internal.session.Transaction;
-import io.latchkey.client.internal.session.TreeRequest;
-import io.latchkey.client.internal.session.TreeRequest.Listing;
-import io.latchkey.client.internal.session.TreeRequest.WholeStat;
+import io.latchkey.client.internal.session.TreeCopyRequest;
+import io.latchkey.client.internal.session.TreeCopyRequest.Listing;
+import io.latchkey.client.internal.session.TreeCopyRequest.WholeStat;
 import io.latchkey.client.internal.session.ZkRequest;
-import io.latchkey.migration.zookeeper.live.Mirror.SpecialNodes;
-import io.latchkey.migration.zookeeper.live.Remote.TaskQueue;
+import io.latchkey.migration.zookeeper.live.EnsembleConnection.TaskQueue;
+import io.latchkey.migration.zookeeper.live.TreeReplicator.SpecialNodes;
 import io.latchkey.protocol.ZPath;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -37,9 +37,9 @@ public final class LiveImport implements AutoCloseable {
     private final BooleanSupplier switchWanted;
     private final TaskQueue tasks = new TaskQueue();
     private final CopyProblems problems = new CopyProblems();
-    private final Remote source;
-    private final Remote target;
-    private final Mirror mirror;
+    private final EnsembleConnection source;
+    private final EnsembleConnection target;
+    private final TreeReplicator mirror;
     private final Sweep sweep;
     private final SequenceCounters counters;
     private boolean missed;
@@ -74,11 +74,11 @@ public final class LiveImport implements AutoCloseable {
         this.plan = plan;
         this.say = say;
         this.switchWanted = switchWanted;
-        source = new Remote("ZooKeeper", plan.source(), tasks);
-        target = new Remote("Latchkey", plan.target(), tasks);
-        tasks.meanwhile(new Outage(source, say)::look);
-        tasks.meanwhile(new Outage(target, say)::look);
-        mirror = new Mirror(source, target, problems);
+        source = new EnsembleConnection("ZooKeeper", plan.source(), tasks);
+        target = new EnsembleConnection("Latchkey", plan.target(), tasks);
+        tasks.meanwhile(new OutageReporter(source, say)::look);
+        tasks.meanwhile(new OutageReporter(target, say)::look);
+        mirror = new TreeReplicator(source, target, problems);
         sweep = new Sweep(mirror, tasks, plan.resume());
         counters = new SequenceCounters(mirror, tasks);
     }
@@ -109,7 +109,7 @@ public final class LiveImport implements AutoCloseable {
         return plan.once() ? switchNow() : follow();
     }
 
-    private void awaitConnection(Remote remote) throws InterruptedException {
+    private void awaitConnection(EnsembleConnection remote) throws InterruptedException {
         long begin = System.nanoTime();
         tasks.until(() -> remote.connected()
                 || remote.refused()
@@ -208,9 +208,9 @@ public final class LiveImport implements AutoCloseable {
         }
     }
 
-    private List<String> names(Remote remote) throws InterruptedException, Refused {
-        Outcome<Listing> listing = answer(remote, TreeRequest.readListing("/", null));
-        if (listing.code() != Code.OK) {
+    private List<String> names(EnsembleConnection remote) throws InterruptedException, Refused {
+        RequestResult<Listing> listing = answer(remote, TreeCopyRequest.readListing("/", null));
+        if (listing.code() != ResultCode.OK) {
             problems.add(remote, "/", listing.code());
             throw new Refused(problems.tell());
         }
@@ -222,7 +222,7 @@ public final class LiveImport implements AutoCloseable {
         boolean whole = !plan.eachNode()
                 && answer(source, ZkRequest.watchTree("/", source.watcher(mirror::changed)))
                                 .code()
-                        == Code.OK;
+                        == ResultCode.OK;
         if (!whole) {
             say.accept("this ZooKeeper is older than 3.6, so each znode is watched individually");
             mirror.watchEachNode();
@@ -237,8 +237,8 @@ public final class LiveImport implements AutoCloseable {
         }
     }
 
-    private <R> Outcome<R> answer(Remote remote, ZkRequest<R> request) throws InterruptedException {
-        AtomicReference<@Nullable Outcome<R>> answer = new AtomicReference<>();
+    private <R> RequestResult<R> answer(EnsembleConnection remote, ZkRequest<R> request) throws InterruptedException {
+        AtomicReference<@Nullable RequestResult<R>> answer = new AtomicReference<>();
         remote.ask(request, answer::set);
         tasks.until(() -> answer.get() != null);
         return java.util.Objects.requireNonNull(answer.get());
@@ -254,7 +254,7 @@ public final class LiveImport implements AutoCloseable {
      * Makes sure that the next sequential child on the target gets a greater number than the children that are there.
      * The number is how many children were ever made, so the missing ones are made and deleted.
      */
-    private record SequenceCounters(Mirror mirror, TaskQueue tasks) {
+    private record SequenceCounters(TreeReplicator mirror, TaskQueue tasks) {
         /** The greatest difference that is made up if there are children with numbers. */
         private static final int RAISED_MAX = 10_000_000;
 
@@ -284,8 +284,9 @@ public final class LiveImport implements AutoCloseable {
                     parts.add(ZkRequest.deleteNode(child, -1));
                 }
                 mirror.target.ask(Transaction.multi(parts), outcome -> {
-                    Code code = outcome.code() == Code.OK ? outcome.get().code() : outcome.code();
-                    if (code != Code.OK && code != Code.NO_NODE) {
+                    ResultCode code =
+                            outcome.code() == ResultCode.OK ? outcome.get().code() : outcome.code();
+                    if (code != ResultCode.OK && code != ResultCode.NO_NODE) {
                         mirror.problems.add(mirror.target, path, code);
                     }
                 });
@@ -305,7 +306,7 @@ public final class LiveImport implements AutoCloseable {
      * @param cleaning whether to delete nodes that an earlier copy has left on the target, and that the source does not
      *     have any more
      */
-    private record Sweep(Mirror mirror, TaskQueue tasks, boolean cleaning) {
+    private record Sweep(TreeReplicator mirror, TaskQueue tasks, boolean cleaning) {
         private static final int OPEN_MAX = 2_000;
 
         /**
@@ -315,14 +316,15 @@ public final class LiveImport implements AutoCloseable {
          */
         Map<String, Integer> run() throws InterruptedException {
             Map<String, Integer> behind = new HashMap<>();
-            Remote source = mirror.source;
-            Remote target = mirror.target;
+            EnsembleConnection source = mirror.source;
+            EnsembleConnection target = mirror.target;
             mirror.problems.take().forEach((path, refusal) -> mirror.retry(path, refusal.where()));
             tasks.until(mirror::idle);
             for (String path : List.copyOf(mirror.copied.keySet())) {
                 source.ask(
-                        TreeRequest.readStat(path),
-                        theirs -> target.ask(TreeRequest.readStat(path), ours -> compare(path, theirs, ours, behind)));
+                        TreeCopyRequest.readStat(path),
+                        theirs -> target.ask(
+                                TreeCopyRequest.readStat(path), ours -> compare(path, theirs, ours, behind)));
                 if (source.open() >= OPEN_MAX) {
                     tasks.until(() -> source.open() + target.open() < OPEN_MAX / 2);
                 }
@@ -332,16 +334,19 @@ public final class LiveImport implements AutoCloseable {
         }
 
         private void compare(
-                String path, Outcome<WholeStat> theirs, Outcome<WholeStat> ours, Map<String, Integer> behind) {
-            Mirror.Copied copied = mirror.copied.get(path);
+                String path,
+                RequestResult<WholeStat> theirs,
+                RequestResult<WholeStat> ours,
+                Map<String, Integer> behind) {
+            TreeReplicator.Copied copied = mirror.copied.get(path);
             if (copied == null) {
                 return; // the node has gone meanwhile
             }
-            if (theirs.code() != Code.OK || !copied.equals(Mirror.Copied.of(theirs.get()))) {
+            if (theirs.code() != ResultCode.OK || !copied.equals(TreeReplicator.Copied.of(theirs.get()))) {
                 mirror.changed(path);
-            } else if (ours.code() == Code.NO_NODE || isOther(path, theirs.get(), ours)) {
+            } else if (ours.code() == ResultCode.NO_NODE || isOther(path, theirs.get(), ours)) {
                 mirror.lost(path);
-            } else if (ours.code() != Code.OK) {
+            } else if (ours.code() != ResultCode.OK) {
                 mirror.problems.add(mirror.target, path, ours.code());
             } else if (cleaning
                     && ours.get().children() > mirror.childrenOf(path).size()) {
@@ -351,8 +356,8 @@ public final class LiveImport implements AutoCloseable {
             }
         }
 
-        private static boolean isOther(String path, WholeStat theirs, Outcome<WholeStat> ours) {
-            return ours.code() == Code.OK
+        private static boolean isOther(String path, WholeStat theirs, RequestResult<WholeStat> ours) {
+            return ours.code() == ResultCode.OK
                     && !SpecialNodes.isGiven(path)
                     && !SpecialNodes.isCounted(path)
                     && ours.get().dataLength() != theirs.dataLength();
@@ -360,8 +365,8 @@ public final class LiveImport implements AutoCloseable {
 
         /** Deletes the children of a node that were not copied. */
         private void removeLeftovers(String path) {
-            mirror.target.ask(TreeRequest.readListing(path, null), listing -> {
-                if (listing.code() == Code.OK) {
+            mirror.target.ask(TreeCopyRequest.readListing(path, null), listing -> {
+                if (listing.code() == ResultCode.OK) {
                     for (String name : listing.get().names()) {
                         String child = ZPath.child(path, name);
                         if (!mirror.copied.containsKey(child) && !SpecialNodes.isLeftOut(child)) {
@@ -374,15 +379,17 @@ public final class LiveImport implements AutoCloseable {
 
         private void remove(String path, Runnable then) {
             mirror.target.ask(ZkRequest.deleteNode(path, -1), deleted -> {
-                if (deleted.code() == Code.NOT_EMPTY) {
+                if (deleted.code() == ResultCode.NOT_EMPTY) {
                     mirror.target.ask(
-                            TreeRequest.readListing(path, null),
+                            TreeCopyRequest.readListing(path, null),
                             listing -> removeAll(
                                     path,
-                                    listing.code() == Code.OK ? listing.get().names() : List.of(),
+                                    listing.code() == ResultCode.OK
+                                            ? listing.get().names()
+                                            : List.of(),
                                     then));
                 } else {
-                    if (deleted.code() != Code.OK && deleted.code() != Code.NO_NODE) {
+                    if (deleted.code() != ResultCode.OK && deleted.code() != ResultCode.NO_NODE) {
                         mirror.problems.add(mirror.target, path, deleted.code());
                     }
                     then.run();

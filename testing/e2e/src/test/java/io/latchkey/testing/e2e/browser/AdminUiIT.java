@@ -6,8 +6,8 @@ import io.latchkey.client.AcquireOptions;
 import io.latchkey.client.LockClient;
 import io.latchkey.client.LockLease;
 import io.latchkey.client.LossReason;
-import io.latchkey.testing.e2e.Patient;
-import io.latchkey.testing.e2e.Stock;
+import io.latchkey.testing.e2e.StockClients;
+import io.latchkey.testing.e2e.TolerantClients;
 import io.latchkey.testing.e2e.Waiting;
 import java.nio.charset.StandardCharsets;
 import java.util.stream.IntStream;
@@ -18,7 +18,7 @@ import org.openqa.selenium.Keys;
 
 /** See the cluster, change configuration and see changes arrive, in Chromium. */
 @Tag("e2e")
-class AdminUiIT extends WithBrowser {
+class AdminUiIT extends BrowserTestBase {
     AdminUiIT() {
         super(3, "adminKeyRequired: false");
     }
@@ -134,7 +134,7 @@ class AdminUiIT extends WithBrowser {
     void a_change_by_a_zookeeper_client_arrives_by_itself() throws Exception {
         others.publish("live", "greeting", "hello");
         openKey("live", "greeting");
-        try (ZooKeeper client = Stock.connect(cluster.server(2))) {
+        try (ZooKeeper client = StockClients.connect(cluster.server(2))) {
             client.setData("/config/live/greeting", "good evening".getBytes(StandardCharsets.UTF_8), -1);
         }
         browser.seeWritten("good evening");
@@ -162,7 +162,7 @@ class AdminUiIT extends WithBrowser {
 
     @Test
     void locks_and_sessions_are_seen() throws Exception {
-        try (LockClient client = Patient.lockClient(cluster.server(1));
+        try (LockClient client = TolerantClients.lockClient(cluster.server(1));
                 LockLease lease = client.lock("reports/nightly").acquire();
                 LockLease other = client.lock("reports/weekly").acquire()) {
             var waiting = client.lock("reports/nightly")
@@ -234,8 +234,8 @@ class AdminUiIT extends WithBrowser {
 
     @Test
     void a_deadlock_is_seen_while_it_lasts() throws Exception {
-        try (LockClient one = Patient.lockClient(cluster.server(1));
-                LockClient two = Patient.lockClient(cluster.server(2));
+        try (LockClient one = TolerantClients.lockClient(cluster.server(1));
+                LockClient two = TolerantClients.lockClient(cluster.server(2));
                 LockLease first = one.lock("deadlock/stock").acquire();
                 LockLease second = two.lock("deadlock/invoice").acquire()) {
             AcquireOptions forever = AcquireOptions.waitForever();
@@ -307,7 +307,7 @@ class AdminUiIT extends WithBrowser {
         browser.see(".toast", "is the leader.");
         browser.see("#health", "Not connected: server " + leader);
         browser.screenshot("server-down");
-        new Others(cluster.api(follower)).publish("health", "key", "after");
+        new ConcurrentEditor(cluster.api(follower)).publish("health", "key", "after");
         browser.seeWritten("after");
         cluster.startMissing();
         browser.see("#health", "Healthy");

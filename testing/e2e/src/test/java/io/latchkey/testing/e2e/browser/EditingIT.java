@@ -2,7 +2,7 @@ package io.latchkey.testing.e2e.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.latchkey.testing.e2e.Stock;
+import io.latchkey.testing.e2e.StockClients;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -20,7 +20,7 @@ import org.openqa.selenium.Keys;
 
 /** Several people change configuration at once, and nobody's change is lost. */
 @Tag("e2e")
-class EditingIT extends WithBrowser {
+class EditingIT extends BrowserTestBase {
     private static final int TABS = 7;
     private static final int MANY = 2_000;
 
@@ -320,7 +320,7 @@ class EditingIT extends WithBrowser {
             byte[] value = "1".getBytes(StandardCharsets.US_ASCII);
             creates.add(Op.create(path, value, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT));
         }
-        try (ZooKeeper client = Stock.connect(cluster.server(1))) {
+        try (ZooKeeper client = StockClients.connect(cluster.server(1))) {
             client.multi(creates);
         }
     }

@@ -2,7 +2,7 @@ package io.latchkey.testing.e2e.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.latchkey.testing.e2e.Stock;
+import io.latchkey.testing.e2e.StockClients;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,7 +19,7 @@ import org.openqa.selenium.Keys;
 
 /** A namespace of 20,000 keys, 5,000 of them in one folder, is as quick to use as a small one. */
 @Tag("long")
-class ManyKeysIT extends WithBrowser {
+class ManyKeysIT extends BrowserTestBase {
     private static final int FOLDERS = 16;
     private static final int BATCH = 1_000;
     private static final byte[] VALUE = {'1'};
@@ -56,7 +56,7 @@ class ManyKeysIT extends WithBrowser {
     @Test
     void each_click_letter_and_key_is_answered_at_once() throws Exception {
         others.publish("many", "first", "1");
-        try (ZooKeeper client = Stock.connect(cluster.server(1))) {
+        try (ZooKeeper client = StockClients.connect(cluster.server(1))) {
             makeKeys(client, "/big", 5 * BATCH);
             for (int i = 1; i < FOLDERS; i++) {
                 makeKeys(client, "/folder-" + i, BATCH);

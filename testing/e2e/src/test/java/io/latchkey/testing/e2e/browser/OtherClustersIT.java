@@ -22,8 +22,8 @@ class OtherClustersIT {
         try (Cluster staging = Cluster.startedWithHttp(of[1], 1, "adminKeyRequired: false");
                 Cluster home = Cluster.startedWithHttp(of[0], 1, "otherClusters: {staging: '" + staging.api(1) + "'}");
                 Browser browser = new Browser()) {
-            Others here = new Others(home.api(1));
-            Others there = new Others(staging.api(1));
+            ConcurrentEditor here = new ConcurrentEditor(home.api(1));
+            ConcurrentEditor there = new ConcurrentEditor(staging.api(1));
             here.publish("orders", "pool.max", "10");
             there.publish("orders", "pool.max", "20");
             there.publish("orders", "retries", "3");
@@ -40,8 +40,8 @@ class OtherClustersIT {
             browser.see("#sides thead", "staging/orders");
             browser.look(home.api(1) + "/?again#/config/orders?tab=compare");
             browser.see("#sides", "retries");
-            Looks.checkWeight(browser, "two clusters", 1);
-            new Looks(browser).check("two clusters", "clusters");
+            AccessibilityCheck.checkWeight(browser, "two clusters", 1);
+            new AccessibilityCheck(browser).check("two clusters", "clusters");
 
             browser.click("#sides button[aria-label='Copy pool.max to orders']");
             browser.seeDiff("10", "20");

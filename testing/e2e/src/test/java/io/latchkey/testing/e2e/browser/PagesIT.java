@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.latchkey.client.LockClient;
 import io.latchkey.client.LockLease;
 import io.latchkey.client.LossReason;
-import io.latchkey.testing.e2e.Patient;
+import io.latchkey.testing.e2e.TolerantClients;
 import io.latchkey.testing.e2e.Waiting;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -18,7 +18,7 @@ import org.openqa.selenium.Keys;
 
 /** Each page can be used by everybody, on any screen, and loads what it needs. */
 @Tag("e2e")
-class PagesIT extends WithBrowser {
+class PagesIT extends BrowserTestBase {
     private static final String FIELD = "dialog input[type=password]";
     private static final List<String> PAGES = List.of(
             "cluster",
@@ -41,7 +41,7 @@ class PagesIT extends WithBrowser {
     }
 
     /** The page in both themes, of which the second changes colours alone. */
-    private void check(Looks looks, String page, String language, String theme, String otherTheme) {
+    private void check(AccessibilityCheck looks, String page, String language, String theme, String otherTheme) {
         wear(theme);
         looks.check(
                 page + ", " + language + ", " + theme, "page-" + PAGES.indexOf(page) + "-" + language + "-" + theme);
@@ -54,8 +54,8 @@ class PagesIT extends WithBrowser {
         others.publish("orders", "pool.properties", "# large enough\nmax=10\n");
         others.publish("orders", "pool.properties", "# larger\nmax=20\n");
         open("home");
-        Looks looks = new Looks(browser);
-        try (LockClient client = Patient.lockClient(cluster.server(1));
+        AccessibilityCheck looks = new AccessibilityCheck(browser);
+        try (LockClient client = TolerantClients.lockClient(cluster.server(1));
                 LockLease lease = client.lock("a").acquire()) {
             for (String page : PAGES) {
                 browser.run("location.hash = '#/' + args[0];", page);
@@ -95,7 +95,7 @@ class PagesIT extends WithBrowser {
                 }
                 browser.click(place.substring(place.indexOf(' ') + 1));
                 browser.see("dialog h2");
-                new Looks(browser).checkColours(place + ", " + theme);
+                new AccessibilityCheck(browser).checkColours(place + ", " + theme);
             }
         }
         open("home");
@@ -120,7 +120,7 @@ class PagesIT extends WithBrowser {
                 newcomer.look(address(1, page));
                 newcomer.see("h1");
                 newcomer.seeNoMore("main .skeleton", "");
-                Looks.checkWeight(newcomer, page, 0);
+                AccessibilityCheck.checkWeight(newcomer, page, 0);
             }
         }
     }
@@ -130,13 +130,13 @@ class PagesIT extends WithBrowser {
         String mark = "<img src=x onerror=document.title='hit'>";
         others.publish(mark, mark, mark.getBytes(StandardCharsets.UTF_8), mark, mark);
         others.publish(mark, mark, "2".getBytes(StandardCharsets.UTF_8), mark, mark);
-        String key = "config/" + Others.encoded(mark) + "/" + Others.encoded(mark);
-        try (LockClient client = Patient.lockClient(cluster.server(1));
+        String key = "config/" + ConcurrentEditor.encoded(mark) + "/" + ConcurrentEditor.encoded(mark);
+        try (LockClient client = TolerantClients.lockClient(cluster.server(1));
                 LockLease lease = client.lock(mark).acquire()) {
             for (String page : List.of(
                     "home",
-                    "config/" + Others.encoded(mark),
-                    "config/" + Others.encoded(mark) + "?tab=releases",
+                    "config/" + ConcurrentEditor.encoded(mark),
+                    "config/" + ConcurrentEditor.encoded(mark) + "?tab=releases",
                     key,
                     key + "?tab=history",
                     "locks",
@@ -241,7 +241,7 @@ class PagesIT extends WithBrowser {
     @Test
     void the_key_is_asked_for_until_it_is_right_and_then_no_more() throws Exception {
         Path keyFile = cluster.dataDir(1).resolve("admin.key");
-        try (LockClient client = Patient.lockClient(cluster.server(1));
+        try (LockClient client = TolerantClients.lockClient(cluster.server(1));
                 LockLease lease = client.lock("a").acquire()) {
             open("locks/%2Flocks%2Fa");
             browser.click("td button.danger");

@@ -22,7 +22,7 @@ import org.openqa.selenium.Keys;
 
 /** What an editor does who changes something for real applications, on three servers. */
 @Tag("e2e")
-class ReleasesIT extends WithBrowser {
+class ReleasesIT extends BrowserTestBase {
     private static final Duration LONG = Duration.ofMinutes(2);
     private static final int INSTANCES = 10;
 
@@ -337,7 +337,7 @@ class ReleasesIT extends WithBrowser {
         browser.see("#sides thead", "till-production");
         browser.see("#sides mark", "25");
         browser.see(".kind[aria-pressed=true] strong", "2");
-        new Looks(browser).check("environments", "environments");
+        new AccessibilityCheck(browser).check("environments", "environments");
         browser.click("#sides button[aria-label='Copy pool.yaml to till-staging']");
         browser.seeDiff("max: 10", "max: 25");
         browser.fill("dialog input[name=author]", "Ann");

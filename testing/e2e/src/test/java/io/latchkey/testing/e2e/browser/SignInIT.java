@@ -3,7 +3,7 @@ package io.latchkey.testing.e2e.browser;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.latchkey.testing.e2e.Stock;
+import io.latchkey.testing.e2e.StockClients;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -23,7 +23,7 @@ import org.openqa.selenium.Keys;
 
 /** People sign in to the admin UI, and see what they may see. */
 @Tag("e2e")
-class SignInIT extends WithBrowser {
+class SignInIT extends BrowserTestBase {
     private static final String PASSWORD = "correct horse";
     private static final String DOOR = ".door";
     private static final List<String> PARTS = List.of("users", "roles", "tokens", "why", "audit");
@@ -277,7 +277,7 @@ class SignInIT extends WithBrowser {
         wear("auto");
         browser.click("#open-port a");
         browser.see("#client-port", "unauthenticated clients can change all data");
-        try (ZooKeeper stranger = Stock.connect(cluster.server(1))) {
+        try (ZooKeeper stranger = StockClients.connect(cluster.server(1))) {
             browser.click("#close-port");
             browser.see("#strangers td", "0x" + Long.toHexString(stranger.getSessionId()));
             browser.screenshot("close-port");
@@ -467,7 +467,7 @@ class SignInIT extends WithBrowser {
 
     private void wearAndCheck(String what, String screenshot, String theme, String otherTheme, String header)
             throws IOException {
-        Looks looks = new Looks(browser);
+        AccessibilityCheck looks = new AccessibilityCheck(browser);
         wear(theme, header);
         looks.check(what + ", " + theme, screenshot + "-" + theme);
         wear(otherTheme, header);

@@ -1,0 +1,108 @@
+package io.latchkey.bench;
+
+import io.latchkey.bench.MeasurementSeries.Slice;
+import java.io.IOException;
+import java.util.function.BooleanSupplier;
+import java.util.function.DoubleSupplier;
+import org.HdrHistogram.Histogram;
+
+/**
+ * The clients of one workload at one target, and how their operations are measured. The thread that calls it drives all
+ * clients. Between two slices nothing is open.
+ */
+abstract class LoadGenerator implements AutoCloseable {
+    private static final long ANSWER_WITHIN_NANOS = 30_000_000_000L;
+
+    private final String name;
+    private Histogram latency = histogram();
+    private boolean running;
+
+    /** @param name of the workload, for messages */
+    LoadGenerator(String name) {
+        this.name = name;
+    }
+
+    /** Lets every client send that has something to send. */
+    abstract void sendAll() throws IOException;
+
+    /** Waits that long for something to arrive, and handles what has. */
+    abstract void turn(long waitMs) throws IOException;
+
+    /** Whether everything that was sent is answered. */
+    abstract boolean isQuiet();
+
+    @Override
+    public abstract void close() throws IOException;
+
+    /** Whether clients are to send. */
+    final boolean isRunning() {
+        return running;
+    }
+
+    /**
+     * Runs for this time, and at least until one operation has ended. Nothing that is measured during the warm-up
+     * counts.
+     */
+    final Slice run(double warmUpSeconds, double seconds, DoubleSupplier cpu) throws IOException {
+        running = true;
+        sendAll();
+        pump(System.nanoTime() + nanos(warmUpSeconds));
+        latency = histogram();
+        double cpuBefore = cpu.getAsDouble();
+        long start = System.nanoTime();
+        pump(start + nanos(seconds));
+        // on a machine that is busy with other things, one operation may take longer than a slice
+        turnUntil(() -> latency.getTotalCount() > 0, "the end of one operation");
+        Histogram measured = latency;
+        double elapsed = (System.nanoTime() - start) / 1e9;
+        double cpuUsed = cpu.getAsDouble() - cpuBefore;
+        latency = histogram();
+        stop();
+        return new Slice(measured.getTotalCount(), elapsed, measured, cpuUsed);
+    }
+
+    /** Runs until the workload has nothing more to do: {@code done}, and everything is answered. */
+    final void runUntil(BooleanSupplier done) throws IOException {
+        running = true;
+        sendAll();
+        while (!done.getAsBoolean()) {
+            turn(100);
+        }
+        stop();
+    }
+
+    private void stop() throws IOException {
+        running = false;
+        turnUntil(this::isQuiet, "the last replies");
+    }
+
+    /** Records an operation that began at that time and ends now. */
+    final void record(long startedNanos) {
+        latency.recordValue(Math.min(System.nanoTime() - startedNanos, latency.getHighestTrackableValue()));
+    }
+
+    /** @param what is waited for, for the message if it does not come */
+    final void turnUntil(BooleanSupplier done, String what) throws IOException {
+        long deadline = System.nanoTime() + ANSWER_WITHIN_NANOS;
+        while (!done.getAsBoolean()) {
+            if (System.nanoTime() > deadline) {
+                throw new IOException(name + ": " + what + " did not come within 30 s");
+            }
+            turn(10);
+        }
+    }
+
+    private void pump(long untilNanos) throws IOException {
+        while (System.nanoTime() < untilNanos) {
+            turn(Math.min(100, Math.max(1, (untilNanos - System.nanoTime()) / 1_000_000)));
+        }
+    }
+
+    private static long nanos(double seconds) {
+        return (long) (seconds * 1e9);
+    }
+
+    private static Histogram histogram() {
+        return new Histogram(1_000, 60_000_000_000L, 3);
+    }
+}

@@ -1,0 +1,341 @@
+package io.latchkey.bench;
+
+import io.latchkey.bench.BenchEnsemble.ServerKind;
+import io.latchkey.bench.BenchEnsemble.ZooServers;
+import io.latchkey.bench.NettyLoad.WaitingWrites;
+import io.netty.bootstrap.Bootstrap;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.channel.socket.nio.NioSocketChannel;
+import io.netty.handler.codec.LineBasedFrameDecoder;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.HttpURLConnection;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Properties;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Starts servers as processes on the same terms: Latchkey and ZooKeeper with the same Java, heap, collector and
+ * zoo.cfg, and all with a sync to disk before every acknowledgement, which is their default.
+ *
+ * @param javaHome whose Java runs the servers
+ * @param classPath has Apache ZooKeeper and what it needs
+ * @param jar Latchkey's executable jar
+ * @param jvmOptions file of Java's options, Latchkey's own, given to both kinds; a missing one is no options
+ * @param etcd its program, found on the PATH if it is a mere name
+ * @param dir where the servers' folders are made
+ */
+record ServerProcessLauncher(Path javaHome, String classPath, Path jar, Path jvmOptions, String etcd, Path dir) {
+    /** Heap and collector of every started server, whatever the file says. */
+    static final List<String> SAME_FOR_BOTH = List.of("-Xms1g", "-Xmx1g", "-XX:+UseG1GC");
+
+    private static final String LATCHKEY = "latchkey";
+    /** The same with its HTTP port, without which nobody can make users. */
+    private static final String WITH_HTTP = "latchkey-with-http";
+    /** The same with a user, and with rules by which each request is judged. */
+    private static final String WITH_USERS = "latchkey-with-users";
+
+    private static final String ZOOKEEPER = "zookeeper";
+    static final String ETCD = "etcd";
+    static final String REDIS = "redis";
+
+    /** The same for another build of Latchkey. */
+    ServerProcessLauncher with(Path otherJar) {
+        return new ServerProcessLauncher(javaHome, classPath, otherJar, jvmOptions, etcd, dir);
+    }
+
+    /** Whether a target's name asks for servers to be started. */
+    static boolean starts(String target) {
+        return List.of(LATCHKEY, WITH_HTTP, WITH_USERS, ZOOKEEPER, ETCD, REDIS).contains(target);
+    }
+
+    /** The suites that the load tool can run there. */
+    static List<String> suites(String target) {
+        return switch (target) {
+            case ETCD -> List.of(Suite.DELIVERY, Suite.WAITING);
+            case REDIS -> List.of(Suite.WAITING);
+            default -> Suite.NAMES;
+        };
+    }
+
+    /** What to start beside the other, so that they differ in nothing but the users. */
+    static String besides(String other, String target) {
+        return target.equals(LATCHKEY) && other.equals(WITH_USERS) ? WITH_HTTP : target;
+    }
+
+    /**
+     * @param kind one that {@link #starts} knows
+     * @param side tells two ensembles of the same kind apart
+     */
+    BenchEnsemble start(String kind, String side, int nodes) throws IOException, InterruptedException {
+        return start(kind, side, nodes, BenchEnsemble.Timing.USUAL);
+    }
+
+    /** The same with other time limits. */
+    BenchEnsemble start(String kind, String side, int nodes, BenchEnsemble.Timing timing)
+            throws IOException, InterruptedException {
+        Path home = Files.createDirectories(dir.resolve(side));
+        if (kind.equals(ETCD)) {
+            return BenchEnsemble.start(kind, new EtcdServers(etcd), nodes, home);
+        }
+        if (kind.equals(REDIS)) {
+            return BenchEnsemble.start(kind, new RedisServers(), nodes, home);
+        }
+        List<String> command = kind.equals(ZOOKEEPER)
+                ? java("-cp", classPath, "org.apache.zookeeper.server.quorum.QuorumPeerMain")
+                : java(server(kind.equals(LATCHKEY) ? List.of() : FirstUser.FLAGS)
+                        .toArray(String[]::new));
+        BenchEnsemble servers = BenchEnsemble.start(kind, new ZooServers(command, timing), nodes, home);
+        if (!kind.equals(WITH_USERS)) {
+            return servers;
+        }
+        try {
+            FirstUser.make(home.resolve(kind + "-1").resolve("zoo.cfg"));
+            return servers;
+        } catch (IOException | InterruptedException e) {
+            servers.close();
+            throw e;
+        }
+    }
+
+    /**
+     * Starts Latchkey as {@code bin/latchkey server} does, with the archive of loaded classes that a first run has
+     * made.
+     *
+     * @param flags of the server's command line
+     */
+    BenchEnsemble startReady(int nodes, List<String> flags) throws IOException, InterruptedException {
+        return startReady(nodes, List.of(), flags);
+    }
+
+    /** @param javaOptions that count more than those which all servers get */
+    BenchEnsemble startReady(int nodes, List<String> javaOptions, List<String> flags)
+            throws IOException, InterruptedException {
+        Path archive = dir.resolve("classes.jsa");
+        if (Files.notExists(archive)) {
+            makeArchive(archive);
+        }
+        List<String> line = java("-XX:SharedArchiveFile=" + archive, "-Xlog:cds=off", "-Xlog:cds+dynamic=off");
+        line.addAll(javaOptions);
+        line.addAll(server(flags));
+        return BenchEnsemble.start(
+                LATCHKEY,
+                new ZooServers(line, BenchEnsemble.Timing.USUAL),
+                nodes,
+                Files.createDirectories(dir.resolve("ready")));
+    }
+
+    /** Makes the archive with a server that ends as soon as it serves, since its parent process does not exist. */
+    private void makeArchive(Path archive) throws IOException, InterruptedException {
+        List<String> line =
+                java("-XX:ArchiveClassesAtExit=" + archive, "-jar", checkedJar().toString(), "server");
+        line.addAll(List.of("--data-dir", dir.resolve("archive-data").toString(), "--rehearse"));
+        line.addAll(List.of("--client-port", "0", "--http-port", "0", "--end-with", "" + Integer.MAX_VALUE));
+        new ProcessBuilder(line)
+                .redirectErrorStream(true)
+                .redirectOutput(dir.resolve("archive.log").toFile())
+                .start()
+                .waitFor();
+        if (Files.notExists(archive)) {
+            throw new IOException("no classes were archived; see " + dir.resolve("archive.log"));
+        }
+    }
+
+    private Path checkedJar() throws IOException {
+        if (!Files.isReadable(jar)) {
+            throw new IOException("latchkey can't be started: " + jar + " is missing; build it with"
+                    + " mvn -Dquick -DskipTests package");
+        }
+        return jar;
+    }
+
+    /** What follows the options of Java, but for the name of the configuration file. */
+    private List<String> server(List<String> flags) throws IOException {
+        List<String> line = new ArrayList<>(List.of("-jar", checkedJar().toString(), "server"));
+        line.addAll(flags);
+        line.add("--config");
+        return line;
+    }
+
+    /** @param more behind the options that all servers get */
+    private List<String> java(String... more) {
+        List<String> line = new ArrayList<>();
+        line.add(javaHome.resolve("bin").resolve("java").toString());
+        if (Files.isReadable(jvmOptions)) {
+            line.add("@" + jvmOptions.toAbsolutePath()); // servers run in folders of their own
+        }
+        line.addAll(SAME_FOR_BOTH);
+        line.addAll(List.of(more));
+        return line;
+    }
+
+    /** One Redis that syncs each write to disk before it answers, as the others do. It is not replicated. */
+    private record RedisServers() implements ServerKind {
+        private static final String PROGRAM = "redis-server";
+        private static final String ALIVE = "+PONG";
+
+        @Override
+        public List<String> command(Path home, int index, List<Ports> ports) throws IOException {
+            return List.of(
+                    PROGRAM,
+                    "--port",
+                    Integer.toString(ports.get(index).clients()),
+                    "--bind",
+                    "127.0.0.1",
+                    "--dir",
+                    Files.createDirectories(home.resolve("data")).toString(),
+                    "--appendonly",
+                    "yes",
+                    "--appendfsync",
+                    "always",
+                    "--save",
+                    "");
+        }
+
+        @Override
+        public boolean serves(ServerProcess server) {
+            try (Socket socket = new Socket(server.address.getAddress(), server.address.getPort())) {
+                socket.getOutputStream().write("PING\r\n".getBytes(StandardCharsets.US_ASCII));
+                byte[] said = socket.getInputStream().readNBytes(ALIVE.length());
+                return new String(said, StandardCharsets.US_ASCII).equals(ALIVE);
+            } catch (IOException notServing) {
+                return false;
+            }
+        }
+
+        @Override
+        public LoadGenerator open(List<InetSocketAddress> servers, Workload workload) throws IOException {
+            if (workload instanceof DataWorkload data) {
+                return RedisWrites.open(servers.get(0), data);
+            }
+            throw new IllegalArgumentException("no clients of Redis can do this: " + workload.name());
+        }
+    }
+
+    /**
+     * Makes servers judge what clients do. The clients of this tool don't sign in, so the rules are those of the role
+     * {@code anonymous}, which allow it all.
+     */
+    private static final class FirstUser {
+        private static final String KEY = "of-servers-that-live-for-a-run";
+        /** What servers need so that a user can be made. */
+        static final List<String> FLAGS = List.of("--http-enabled", "true", "--http-admin-key", KEY);
+
+        private static final int CONFLICT = 409;
+        private static final long READY_WITHIN_NANOS = 60_000_000_000L;
+        private static final long POLL_MS = 50;
+
+        private FirstUser() {}
+
+        /** @param zooCfg of one of the servers */
+        static void make(Path zooCfg) throws IOException, InterruptedException {
+            Properties settings = new Properties();
+            try (InputStream in = Files.newInputStream(zooCfg)) {
+                settings.load(in);
+            }
+            String access = "http://127.0.0.1:" + settings.getProperty("admin.serverPort") + "/api/v1/access/";
+            put(access + "users/ann", "{\"password\": \"correct horse\", \"roles\": [\"admin\"]}");
+            put(access + "roles/anonymous", "{\"rules\": [\"read path:/\", \"write path:/\"]}");
+        }
+
+        /** The servers first have to tell each other that they know users. */
+        private static void put(String url, String body) throws IOException, InterruptedException {
+            HttpRequest request = HttpRequest.newBuilder(URI.create(url))
+                    .headers("Authorization", "Bearer " + KEY, "Content-Type", "application/json")
+                    .PUT(BodyPublishers.ofString(body))
+                    .build();
+            HttpClient client = HttpClient.newHttpClient();
+            long deadline = System.nanoTime() + READY_WITHIN_NANOS;
+            HttpResponse<String> answer = client.send(request, BodyHandlers.ofString());
+            while (answer.statusCode() == CONFLICT && System.nanoTime() < deadline) {
+                TimeUnit.MILLISECONDS.sleep(POLL_MS);
+                answer = client.send(request, BodyHandlers.ofString());
+            }
+            if (answer.statusCode() != HttpURLConnection.HTTP_OK) {
+                throw new IOException("no user could be made: " + answer.body());
+            }
+        }
+    }
+
+    /** Writes of a {@link DataWorkload} at Redis. */
+    private static final class RedisWrites extends WaitingWrites {
+        private static final int LINE_BYTES_MAX = 1 << 10;
+        private static final String OK = "+OK";
+
+        private final String key = ZkRequestFrames.newPath("data");
+        private final byte[] data;
+        private final List<Channel> clients = new ArrayList<>();
+
+        private RedisWrites(DataWorkload plan) {
+            super(plan);
+            data = plan.data;
+        }
+
+        static RedisWrites open(InetSocketAddress server, DataWorkload plan) throws IOException {
+            RedisWrites load = new RedisWrites(plan);
+            for (int i = 0; i < plan.clients(); i++) {
+                ChannelFuture connected = new Bootstrap()
+                        .group(load.loop)
+                        .channel(NioSocketChannel.class)
+                        .option(ChannelOption.TCP_NODELAY, true)
+                        .handler(new LineBasedFrameDecoder(LINE_BYTES_MAX))
+                        .connect(server);
+                connected.channel().pipeline().addLast(load.new Answers(i));
+                load.clients.add(connected.channel());
+                load.await(connected);
+            }
+            return load;
+        }
+
+        @Override
+        void write(int client) {
+            byte[] name = (key + "/" + client).getBytes(StandardCharsets.US_ASCII);
+            String head = "*3\r\n$3\r\nSET\r\n$" + name.length + "\r\n";
+            String middle = "\r\n$" + data.length + "\r\n";
+            ByteBuf command = Unpooled.buffer()
+                    .writeBytes(head.getBytes(StandardCharsets.US_ASCII))
+                    .writeBytes(name)
+                    .writeBytes(middle.getBytes(StandardCharsets.US_ASCII))
+                    .writeBytes(data)
+                    .writeBytes("\r\n".getBytes(StandardCharsets.US_ASCII));
+            clients.get(client).writeAndFlush(command).addListener(ChannelFutureListener.CLOSE_ON_FAILURE);
+        }
+
+        private final class Answers extends SimpleChannelInboundHandler<ByteBuf> {
+            private final int client;
+
+            Answers(int client) {
+                this.client = client;
+            }
+
+            @Override
+            protected void channelRead0(ChannelHandlerContext context, ByteBuf line) {
+                String answer = line.toString(StandardCharsets.US_ASCII);
+                if (answer.equals(OK)) {
+                    answered(client);
+                } else {
+                    fail("Redis answered " + answer);
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,169 @@
+package io.latchkey.bench;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.zookeeper.KeeperException;
+import org.jspecify.annotations.Nullable;
+
+/** Clients of the ZooKeeper protocol. Each sends its next request when the last one is answered. */
+final class ZkLoadGenerator extends LoadGenerator implements BenchConnection.Listener {
+    private static final long PING_EVERY_NANOS = 5_000_000_000L;
+    /** ZooKeeper's port has no room for more at a time; each one beyond waits a second. */
+    private static final int CONNECTING_MAX = 50;
+    /** The tag of {@link #call}; workloads have others. */
+    private static final int CALL = -1;
+
+    private final Selector selector;
+    private final Workload workload;
+    private final List<BenchConnection> clients = new ArrayList<>();
+    private boolean failed;
+    private long pingedAt = System.nanoTime();
+    private boolean mayFail;
+    private @Nullable ByteBuffer answer;
+
+    private ZkLoadGenerator(Workload workload) throws IOException {
+        super(workload.name());
+        this.selector = Selector.open();
+        this.workload = workload;
+    }
+
+    /** Connects the workload's clients, spread evenly over the servers, and prepares the workload. */
+    static ZkLoadGenerator open(List<InetSocketAddress> servers, Workload workload) throws IOException {
+        ZkLoadGenerator loop = new ZkLoadGenerator(workload);
+        try {
+            while (loop.clients.size() < workload.clients()) {
+                loop.connectSome(servers);
+            }
+            workload.prepare(loop, loop.clients);
+            return loop;
+        } catch (IOException e) {
+            loop.failed = true;
+            loop.close();
+            throw e;
+        }
+    }
+
+    private void connectSome(List<InetSocketAddress> servers) throws IOException {
+        int first = clients.size();
+        int end = Math.min(workload.clients(), first + CONNECTING_MAX);
+        for (int i = first; i < end; i++) {
+            clients.add(new BenchConnection(i, servers.get(i % servers.size()), workload.extended(), this));
+        }
+        for (BenchConnection c : clients.subList(first, end)) {
+            c.awaitSession(selector);
+        }
+    }
+
+    @Override
+    void sendAll() throws IOException {
+        for (BenchConnection c : clients) {
+            top(c);
+        }
+    }
+
+    @Override
+    boolean isQuiet() {
+        return workload.isOver() && clients.stream().allMatch(c -> c.outstanding() == 0);
+    }
+
+    @Override
+    void turn(long waitMs) throws IOException {
+        selector.select(waitMs);
+        for (SelectionKey key : selector.selectedKeys()) {
+            BenchConnection c = (BenchConnection) key.attachment();
+            if (key.isReadable()) {
+                c.onReadable();
+            }
+            if (!c.ended()) {
+                top(c);
+            }
+        }
+        selector.selectedKeys().clear();
+        long now = System.nanoTime();
+        if (isRunning() && now - pingedAt > PING_EVERY_NANOS) {
+            pingedAt = now;
+            for (BenchConnection c : clients) {
+                c.ping();
+                c.flush();
+            }
+        }
+    }
+
+    private void top(BenchConnection c) throws IOException {
+        int before = -1;
+        while (isRunning() && c.outstanding() < workload.depth() && c.outstanding() != before) {
+            before = c.outstanding();
+            workload.issue(this, c);
+        }
+        c.flush();
+    }
+
+    /** Lets a client send that is not the one whose answer is being handled. */
+    void wake(BenchConnection other) throws IOException {
+        top(other);
+    }
+
+    /** Sends one request and waits for its answer. This is for preparations. */
+    ByteBuffer call(BenchConnection client, byte[] frame) throws IOException {
+        client.send(CALL, frame);
+        client.flush();
+        answer = null;
+        turnUntil(() -> answer != null, "an answer");
+        if (answer == null) {
+            throw new IllegalStateException("waited for an answer and has none");
+        }
+        return answer;
+    }
+
+    /** The same for a request that may fail, since somebody else may have made it. */
+    void callAnyhow(BenchConnection client, byte[] frame) throws IOException {
+        mayFail = true;
+        try {
+            call(client, frame);
+        } finally {
+            mayFail = false;
+        }
+    }
+
+    @Override
+    public void onReply(BenchConnection connection, BenchConnection.Request request, int error, ByteBuffer body)
+            throws IOException {
+        if (error != 0 && !mayFail) {
+            throw new IOException(
+                    workload.name() + ": the server answered " + error + " " + KeeperException.Code.get(error));
+        }
+        if (request.tag() == CALL) {
+            answer = ByteBuffer.allocate(body.remaining()).put(body).flip();
+        } else {
+            workload.onReply(this, connection, request, body);
+        }
+    }
+
+    @Override
+    public void onEvent(BenchConnection connection) throws IOException {
+        workload.onEvent(this, connection);
+    }
+
+    /** Deletes what the workload has made and ends the sessions, unless the target has failed. */
+    @Override
+    public void close() throws IOException {
+        try (selector) {
+            if (!failed) {
+                workload.cleanUp(this, clients);
+                for (BenchConnection c : clients) {
+                    c.end();
+                }
+                turnUntil(() -> clients.stream().allMatch(BenchConnection::ended), "the end of the sessions");
+            }
+        } finally {
+            for (BenchConnection c : clients) {
+                c.close();
+            }
+        }
+    }
+}

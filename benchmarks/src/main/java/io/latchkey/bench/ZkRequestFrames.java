@@ -1,0 +1,137 @@
+package io.latchkey.bench;
+
+import io.latchkey.protocol.OpCode;
+import io.latchkey.protocol.ProtocolExtension;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import org.apache.jute.BinaryOutputArchive;
+import org.apache.jute.OutputArchive;
+import org.apache.jute.Record;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.ZooDefs;
+import org.apache.zookeeper.proto.AddWatchRequest;
+import org.apache.zookeeper.proto.ConnectRequest;
+import org.apache.zookeeper.proto.CreateRequest;
+import org.apache.zookeeper.proto.DeleteRequest;
+import org.apache.zookeeper.proto.GetChildrenRequest;
+import org.apache.zookeeper.proto.GetDataRequest;
+import org.apache.zookeeper.proto.RequestHeader;
+import org.apache.zookeeper.proto.SetDataRequest;
+import org.apache.zookeeper.proto.SyncRequest;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The few requests of the client protocol that the load tool sends, each as a whole frame with its length. Who sends
+ * one puts its number in, so that the same frame can be sent again.
+ */
+final class ZkRequestFrames {
+    /** Where in a frame the request's xid stands. */
+    static final int XID_AT = 4;
+
+    private ZkRequestFrames() {}
+
+    /** A znode of the root that no other run uses. */
+    static String newPath(String kind) {
+        return "/latchkey-bench-" + kind + "-" + Long.toHexString(System.nanoTime());
+    }
+
+    /** Reads a string as replies have it. */
+    static String string(ByteBuffer body) {
+        byte[] bytes = new byte[body.getInt()];
+        body.get(bytes);
+        return new String(bytes, StandardCharsets.UTF_8);
+    }
+
+    /** Writes the body of a frame. */
+    private interface Body {
+        void writeTo(OutputArchive out) throws IOException;
+    }
+
+    private static byte[] frame(Body body) {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        bytes.writeBytes(new byte[4]);
+        try {
+            body.writeTo(BinaryOutputArchive.getArchive(bytes));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        byte[] frame = bytes.toByteArray();
+        ByteBuffer.wrap(frame).putInt(frame.length - 4);
+        return frame;
+    }
+
+    private static byte[] request(OpCode op, Record request) {
+        return frame(out -> {
+            new RequestHeader(0, op.type()).serialize(out, "header");
+            request.serialize(out, "request");
+        });
+    }
+
+    /** @param extended whether to ask for Latchkey's own requests too */
+    static byte[] connect(int timeoutMs, boolean extended) {
+        return frame(out -> {
+            new ConnectRequest(0, 0, timeoutMs, 0, new byte[16], false).serialize(out, "connect");
+            if (extended) {
+                out.writeInt(ProtocolExtension.MAGIC, "magic");
+                out.writeInt(ProtocolExtension.PUSHED, "version");
+                out.writeInt(0, "more");
+            }
+        });
+    }
+
+    /** Follows the configuration below a path. */
+    static byte[] follow(String path, long client) {
+        return frame(out -> {
+            new RequestHeader(0, OpCode.FOLLOW.type()).serialize(out, "header");
+            out.writeInt(1, "paths");
+            out.writeString(path, "path");
+            out.writeLong(-1, "zxid");
+            out.writeLong(client, "client");
+            out.writeString("bench", "application");
+            out.writeString("bench-" + client, "instance");
+            out.writeInt(0, "labels");
+        });
+    }
+
+    /** Makes a znode that stays. */
+    static byte[] create(String path, byte @Nullable [] data) {
+        return create(path, data, CreateMode.PERSISTENT);
+    }
+
+    static byte[] create(String path, byte @Nullable [] data, CreateMode mode) {
+        return request(OpCode.CREATE, new CreateRequest(path, data, ZooDefs.Ids.OPEN_ACL_UNSAFE, mode.toFlag()));
+    }
+
+    static byte[] delete(String path) {
+        return request(OpCode.DELETE, new DeleteRequest(path, -1));
+    }
+
+    static byte[] setData(String path, byte[] data) {
+        return request(OpCode.SET_DATA, new SetDataRequest(path, data, -1));
+    }
+
+    static byte[] getData(String path) {
+        return request(OpCode.GET_DATA, new GetDataRequest(path, false));
+    }
+
+    static byte[] getChildren(String path) {
+        return request(OpCode.GET_CHILDREN, new GetChildrenRequest(path, false));
+    }
+
+    static byte[] addPersistentWatch(String path) {
+        return request(OpCode.ADD_WATCH, new AddWatchRequest(path, 0));
+    }
+
+    /** Answered when the client's server knows all that was written before. */
+    static byte[] sync(String path) {
+        return request(OpCode.SYNC, new SyncRequest(path));
+    }
+
+    /** A request that says nothing but what it is. */
+    static byte[] of(OpCode op) {
+        return frame(out -> new RequestHeader(0, op.type()).serialize(out, "header"));
+    }
+}

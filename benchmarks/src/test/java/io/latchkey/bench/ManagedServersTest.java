@@ -1,0 +1,195 @@
+package io.latchkey.bench;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.latchkey.bench.MeasurementSeries.Slice;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import org.apache.zookeeper.ZKUtil;
+import org.apache.zookeeper.ZooKeeper;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Against a real Apache ZooKeeper, started as the tool starts it. */
+class ManagedServersTest {
+    @TempDir
+    static Path dir;
+
+    private static ServerProcessLauncher launcher;
+    private static BenchEnsemble zookeeper;
+
+    @BeforeAll
+    static void start() throws IOException, InterruptedException {
+        launcher = new ServerProcessLauncher(
+                Path.of(System.getProperty("java.home")),
+                System.getProperty("java.class.path"),
+                dir.resolve("no.jar"),
+                dir.resolve("no.options"),
+                "etcd",
+                dir);
+        zookeeper = launcher.start("zookeeper", "A", 1);
+    }
+
+    @AfterAll
+    static void stop() {
+        zookeeper.close();
+    }
+
+    @Test
+    void a_holder_has_as_many_sessions_as_it_was_asked_for() throws IOException {
+        ServerProcess server = zookeeper.processes().get(0);
+        try (SessionsCommand.HolderProcess holder =
+                SessionsCommand.HolderProcess.start(launcher, server.address.getPort(), 1, 120)) {
+            holder.awaitReady();
+            holder.open();
+            holder.awaitOpen();
+            assertThat(Integer.parseInt(server.figure("Connections: "))).isGreaterThanOrEqualTo(120);
+        }
+    }
+
+    static List<Workload> workloads() {
+        return List.of(
+                new DataWorkload("writes", 2, 3, 100, 0),
+                new DataWorkload("reads", 2, 3, 100, 1),
+                new DataWorkload("mixed", 3, 1, 1024, 0.5),
+                new Suite.WatchWorkload(20),
+                new Suite.LockWorkload(3));
+    }
+
+    @ParameterizedTest
+    @MethodSource("workloads")
+    void a_workload_measures_and_leaves_nothing_behind(Workload workload) throws Exception {
+        Slice first;
+        Slice second;
+        try (ZkLoadGenerator loop = ZkLoadGenerator.open(zookeeper.servers(), workload)) {
+            first = busySlice(loop);
+            second = busySlice(loop);
+        }
+        for (Slice slice : List.of(first, second)) {
+            assertThat(slice.latencyNanos().getTotalCount()).isEqualTo(slice.operations());
+            assertThat(slice.serverCpuSeconds()).isNotNegative();
+        }
+        try (ZooKeeper client = new ZooKeeper(address(), 120_000, event -> {})) {
+            assertThat(Set.copyOf(client.getChildren("/", false))).isEqualTo(Set.of("zookeeper"));
+        }
+    }
+
+    /**
+     * On a busy machine nothing may come of so short a time: then of the next. A loop that does nothing ends with the
+     * build.
+     */
+    private static Slice busySlice(ZkLoadGenerator loop) throws IOException {
+        Slice slice = loop.run(0.05, 0.3, zookeeper::cpuSeconds);
+        while (slice.operations() == 0) {
+            slice = loop.run(0.05, 0.3, zookeeper::cpuSeconds);
+        }
+        return slice;
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void what_grows_has_its_size_and_keeps_it(GrowthCommand.Growing growing) throws Exception {
+        GrowthCommand.GrowthWorkload workload = new GrowthCommand.GrowthWorkload(growing, 30);
+        try (ZooKeeper client = new ZooKeeper(address(), 120_000, event -> {})) {
+            int before = client.getAllChildrenNumber("/");
+            int grown;
+            try (ZkLoadGenerator loop = ZkLoadGenerator.open(zookeeper.servers(), workload)) {
+                loop.runUntil(workload::isGrown);
+                grown = client.getAllChildrenNumber("/");
+                assertThat(busySlice(loop).operations()).isPositive();
+                // one write may have been the first of two
+                assertThat(client.getAllChildrenNumber("/")).isBetween(grown - 1, grown + 1);
+            }
+            assertThat(grown - before).isGreaterThanOrEqualTo(growing == GrowthCommand.Growing.WATCHES ? 1 : 30);
+            for (String made : List.of("/growing", "/config")) {
+                if (client.exists(made, false) != null) {
+                    ZKUtil.deleteRecursive(client, made);
+                }
+            }
+        }
+    }
+
+    @Test
+    void an_error_code_ends_the_run_with_its_name() {
+        Workload fails = new DeletesWhatIsNotThere();
+        assertThatThrownBy(() -> {
+                    try (ZkLoadGenerator loop = ZkLoadGenerator.open(zookeeper.servers(), fails)) {
+                        loop.run(0.05, 0.3, zookeeper::cpuSeconds);
+                    }
+                })
+                .isInstanceOf(IOException.class)
+                .hasMessageContaining("-101 NONODE");
+    }
+
+    @Test
+    void a_comparison_prints_one_line_per_workload() throws IOException, InterruptedException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        Comparison comparison = new Comparison(zookeeper, zookeeper, 2, 0.1, new PrintStream(bytes, true));
+        comparison.header();
+        comparison.run(() -> new DataWorkload("writes", 1, 1, 100, 0), 0);
+        assertThat(bytes.toString(StandardCharsets.UTF_8).lines())
+                .last()
+                .asString()
+                .matches("\\| writes, 1 client x 1, 100 B \\| .+ \\| \\*\\*.+\\*\\* \\(.+\\) \\|.+\\|");
+    }
+
+    @Test
+    void servers_that_do_not_start_are_named_with_their_log() throws IOException {
+        Path jar = Files.writeString(dir.resolve("broken.jar"), "not a jar");
+        Path options = Files.writeString(dir.resolve("jvm.options"), "-Xlog:disable");
+        ServerProcessLauncher broken = new ServerProcessLauncher(launcher.javaHome(), "", jar, options, "etcd", dir);
+        assertThatThrownBy(() -> broken.start("latchkey", "B", 1))
+                .isInstanceOf(IOException.class)
+                .hasMessageContaining("latchkey does not serve")
+                .hasMessageContaining("server.log");
+    }
+
+    private static String address() {
+        return "127.0.0.1:" + zookeeper.servers().get(0).getPort();
+    }
+
+    private static final class DeletesWhatIsNotThere implements Workload {
+        @Override
+        public String name() {
+            return "deletes";
+        }
+
+        @Override
+        public int clients() {
+            return 1;
+        }
+
+        @Override
+        public int depth() {
+            return 1;
+        }
+
+        @Override
+        public void prepare(ZkLoadGenerator loop, List<BenchConnection> clients) {}
+
+        @Override
+        public void issue(ZkLoadGenerator loop, BenchConnection client) {
+            client.send(1, ZkRequestFrames.delete("/not-there"));
+        }
+
+        @Override
+        public void onReply(
+                ZkLoadGenerator loop, BenchConnection client, BenchConnection.Request request, ByteBuffer body) {}
+
+        @Override
+        public void cleanUp(ZkLoadGenerator loop, List<BenchConnection> clients) {}
+    }
+}

@@ -1,0 +1,79 @@
+package io.latchkey.cli.config;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.latchkey.cli.support.ApiClient;
+import io.latchkey.cli.support.CliException;
+import io.latchkey.cli.support.ExitCode;
+import io.latchkey.cli.support.KeyName;
+import java.nio.file.Path;
+import java.util.Base64;
+
+/** Files that become keys of one folder, all or none. */
+public final class BulkKeyRequest {
+    private final KeyName folder;
+    private final ArrayNode changes = ApiClient.JSON.createArrayNode();
+
+    /** @param folder a namespace, or a namespace and what all keys begin with */
+    BulkKeyRequest(KeyName folder) {
+        this.folder = folder;
+    }
+
+    void put(Path file, byte[] value) {
+        Path name = file.getFileName();
+        if (name == null || name.toString().equals("-")) {
+            throw new CliException(ExitCode.USAGE, "cannot derive a key name from " + file);
+        }
+        put(folder.key() + name, value);
+    }
+
+    void put(String key, byte[] value) {
+        putValue(changes.addObject().put("key", key), value);
+    }
+
+    /** Adds a value to a change: as text if it is some. */
+    public static void putValue(ObjectNode change, byte[] value) {
+        String text = ValueFormatter.text(value);
+        if (text != null) {
+            change.put("value", text);
+        } else {
+            change.put("valueBase64", Base64.getEncoder().encodeToString(value));
+        }
+    }
+
+    void delete(String key) {
+        changes.addObject().put("key", key).put("delete", true);
+    }
+
+    JsonNode sendGray(ApiClient client, ObjectNode signed, ForceOption check) throws InterruptedException {
+        signed.set("changes", changes);
+        return client.sendJson("POST", folder.ofNamespace() + "/gray", check.headers(), signed);
+    }
+
+    JsonNode send(ApiClient client, ObjectNode signed, ForceOption check) throws InterruptedException {
+        signed.set("changes", changes);
+        return publish(client, folder, signed, check);
+    }
+
+    /** @param body what to publish in the namespace */
+    static JsonNode publish(ApiClient client, KeyName namespace, ObjectNode body, ForceOption check)
+            throws InterruptedException {
+        return client.sendJson("POST", namespace.ofNamespace() + "/releases", check.headers(), body);
+    }
+
+    /** What came of it, for people. */
+    public static String outcome(JsonNode answer) {
+        String namespace = answer.path("namespace").asText();
+        int changed = answer.path("changed").asInt();
+        if (answer.has("gray")) {
+            String gray = answer.path("gray").asText();
+            return namespace + " gray release " + gray
+                    + " started; publish it to all instances with: latchkey gray promote " + namespace + " " + gray;
+        }
+        return changed == 0
+                ? namespace + ": already up to date, nothing was changed"
+                : namespace + " release " + answer.path("number").asText() + ", " + changed
+                        + (changed == 1 ? " key" : " keys") + " changed";
+    }
+}

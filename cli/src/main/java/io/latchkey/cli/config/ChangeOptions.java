@@ -1,0 +1,100 @@
+package io.latchkey.cli.config;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.latchkey.cli.support.ApiClient;
+import io.latchkey.cli.support.CliException;
+import io.latchkey.cli.support.ExitCode;
+import io.latchkey.cli.support.KeyName;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options for the condition, the author and the comment of a change. */
+public final class ChangeOptions {
+    @Option(
+            names = "--if-version",
+            paramLabel = "N",
+            description = "Apply only if the key is at this version. 0: only if it does not exist.")
+    @Nullable
+    Long ifVersion;
+
+    @Option(
+            names = "--author",
+            paramLabel = "NAME",
+            description = "Author to record. Default: $$LATCHKEY_AUTHOR, then your user name.")
+    private String author = "";
+
+    @Option(
+            names = {"-m", "--comment"},
+            paramLabel = "TEXT",
+            description = "Comment to record in the history.")
+    private String comment = "";
+
+    /** Author and comment as the body of a request has them. */
+    ObjectNode body(boolean override) {
+        return ReleaseSignature.body(author, comment, override);
+    }
+
+    /** The headers for these options. */
+    Map<String, String> headers() {
+        Map<String, String> headers = headers(body(false));
+        headers.putAll(conditions(ifVersion));
+        return headers;
+    }
+
+    /** The headers for an author and a comment that a body has. */
+    public static Map<String, String> headers(JsonNode signed) {
+        Map<String, String> headers = new TreeMap<>();
+        headers.put("Latchkey-Author", KeyName.encode(signed.path("author").asText()));
+        headers.put("Latchkey-Comment", KeyName.encode(signed.path("comment").asText()));
+        headers.values().removeIf(String::isEmpty);
+        return headers;
+    }
+
+    /** The headers for an expected version; none if it is null. */
+    public static Map<String, String> conditions(@Nullable Long version) {
+        if (version == null) {
+            return Map.of();
+        }
+        if (version < 0) {
+            throw new CliException(
+                    ExitCode.USAGE,
+                    "the version must not be negative, but is " + version + "; use 0 for a key that must not exist");
+        }
+        return version == 0 ? Map.of("If-None-Match", "*") : Map.of("If-Match", "\"" + version + "\"");
+    }
+
+    /** The options for the author and the comment of a release. */
+    public static final class ReleaseSignature {
+        static final String OVERRIDE = "override";
+
+        @Option(
+                names = "--author",
+                paramLabel = "NAME",
+                description = "Author to record. Default: $$LATCHKEY_AUTHOR, then your user name.")
+        private String author = "";
+
+        @Option(
+                names = {"-m", "--comment"},
+                paramLabel = "TEXT",
+                description = "Comment to record with the release.")
+        private String comment = "";
+
+        @Option(
+                names = "--override",
+                description = "Bypass review. Requires --comment and the administer permission on the namespace.")
+        private boolean override;
+
+        /** The fields of a request for these options. */
+        public ObjectNode body() {
+            return body(author, comment, override);
+        }
+
+        static ObjectNode body(String author, String comment, boolean override) {
+            ObjectNode body = ApiClient.object().put("author", author).put("comment", comment);
+            return override ? body.put(OVERRIDE, true) : body;
+        }
+    }
+}

@@ -1,0 +1,74 @@
+package io.latchkey.cli.config;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.latchkey.cli.support.ApiClient;
+import io.latchkey.cli.support.CliException;
+import io.latchkey.cli.support.ExitCode;
+import io.latchkey.cli.support.KeyName;
+import java.util.Collections;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The values of a namespace, or of what begins with a prefix there, as a server has them.
+ *
+ * @param byKey without the prefix
+ * @param zxid all changes up to it are in them; 0 if there is no such namespace
+ */
+public record RemoteValues(SortedMap<String, Value> byKey, String zxid) {
+    private static final String NONE = "0";
+
+    /** @param version of the key */
+    public record Value(byte[] bytes, int version) {}
+
+    public RemoteValues {
+        byKey = Collections.unmodifiableSortedMap(new TreeMap<>(byKey));
+    }
+
+    /** Without any if there is no such namespace. */
+    public static RemoteValues read(ApiClient client, KeyName from) throws InterruptedException {
+        try {
+            return read(client, from, "");
+        } catch (CliException e) {
+            if (e.exitCode() == ExitCode.NOT_FOUND) {
+                return new RemoteValues(new TreeMap<>(), NONE);
+            }
+            throw e;
+        }
+    }
+
+    /** @param at a release, a zxid or a time; empty for now */
+    public static RemoteValues read(ApiClient client, KeyName from, String at) throws InterruptedException {
+        SortedMap<String, Value> values = new TreeMap<>();
+        String query =
+                "/values?prefix=" + KeyName.encode(from.key()) + (at.isEmpty() ? "" : "&at=" + KeyName.encode(at));
+        String zxid = "";
+        String after = "";
+        do {
+            JsonNode page =
+                    client.get(from.ofNamespace() + query + (after.isEmpty() ? "" : "&after=" + KeyName.encode(after)));
+            for (JsonNode entry : page.path("entries")) {
+                String key = entry.path("key").asText().substring(from.key().length());
+                values.put(
+                        key,
+                        new Value(
+                                ValueFormatter.bytes(entry),
+                                entry.path("version").asInt()));
+            }
+            zxid = zxid.isEmpty() ? page.path("zxid").asText() : zxid;
+            after = page.path("next").asText("");
+        } while (!after.isEmpty());
+        return new RemoteValues(values, zxid);
+    }
+
+    /** Whether there is no such namespace. */
+    public boolean isAbsent() {
+        return zxid.equals(NONE);
+    }
+
+    public SortedMap<String, byte[]> bytes() {
+        SortedMap<String, byte[]> bytes = new TreeMap<>();
+        byKey.forEach((key, value) -> bytes.put(key, value.bytes()));
+        return bytes;
+    }
+}

@@ -1,0 +1,244 @@
+package io.latchkey.cli.files;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.latchkey.cli.support.ApiClient;
+import io.latchkey.cli.support.CliException;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+
+/**
+ * A folder whose files are kept like keys. What it has made stands in a list beside them, before it is made: so nothing
+ * else is ever deleted, also after the process was killed.
+ *
+ * <p>A release changes all its files or none. What could hinder it is looked for first, and the new contents are
+ * written aside. Then the list says what is to be done: should the process be killed in the middle, the next one does
+ * the rest.
+ */
+final class DirectoryMirror implements SyncCommand.KeptFiles {
+    private static final String LIST = ".latchkey-sync.json";
+    private static final int FORMAT = 1;
+
+    private final DirectoryWriter folder;
+    private final StagingDirectory stage;
+    private final String source;
+    private final boolean overwrite;
+    private final Consumer<String> say;
+    private String leftOut = "";
+    private final Set<String> files = new TreeSet<>();
+    private final TreeSet<String> folders = new TreeSet<>();
+    /** Where the contents belong that are written aside, by number. */
+    private final List<String> coming = new ArrayList<>();
+
+    private final Set<String> going = new TreeSet<>();
+    private boolean resumed;
+    /** What the files hold, as far as this process knows. */
+    private final Map<String, byte[]> written = new HashMap<>();
+
+    private DirectoryMirror(Path root, String source, boolean overwrite, Consumer<String> say) throws IOException {
+        this.folder = new DirectoryWriter(root);
+        this.stage = new StagingDirectory(root, folder);
+        this.source = source;
+        this.overwrite = overwrite;
+        this.say = say;
+    }
+
+    /**
+     * @param source what the files are kept like; always the same for one folder
+     * @param overwrite whether files that others have made may be replaced
+     * @param say       is told which keys can't be files here
+     */
+    static DirectoryMirror open(Path root, String source, boolean overwrite, Consumer<String> say) throws IOException {
+        DirectoryMirror mirror = new DirectoryMirror(root, source, overwrite, say);
+        Path list = root.resolve(LIST);
+        if (Files.exists(list)) {
+            mirror.read(root, Files.readString(list));
+        }
+        mirror.resumed = mirror.finish();
+        return mirror;
+    }
+
+    private void read(Path root, String text) {
+        JsonNode json;
+        try {
+            json = ApiClient.JSON.readTree(text);
+        } catch (JsonProcessingException e) {
+            throw new CliException(root.resolve(LIST) + " is corrupt; delete it and run again with --overwrite");
+        }
+        if (!json.path("source").asText().equals(source)) {
+            throw new CliException(root + " is synchronized with "
+                    + json.path("source").asText() + ", not " + source + "; use a separate directory for each source");
+        }
+        json.path("files").forEach(path -> files.add(path.asText()));
+        json.path("folders").forEach(path -> folders.add(path.asText()));
+        json.path("coming").forEach(path -> coming.add(path.asText()));
+        json.path("going").forEach(path -> going.add(path.asText()));
+    }
+
+    private void save() throws IOException {
+        ObjectNode json = ApiClient.object().put("v", FORMAT).put("source", source);
+        files.forEach(json.putArray("files")::add);
+        folders.forEach(json.putArray("folders")::add);
+        if (!coming.isEmpty() || !going.isEmpty()) {
+            coming.forEach(json.putArray("coming")::add);
+            going.forEach(json.putArray("going")::add);
+        }
+        folder.write(LIST, json.toPrettyString().getBytes(StandardCharsets.UTF_8));
+    }
+
+    @Override
+    public boolean isResumed() {
+        return resumed;
+    }
+
+    @Override
+    public boolean isEmpty() {
+        return files.isEmpty();
+    }
+
+    @Override
+    public List<String> update(SortedMap<String, byte[]> values) throws IOException {
+        SortedMap<String, byte[]> wanted = placed(values);
+        List<String> gone =
+                files.stream().filter(path -> !wanted.containsKey(path)).toList();
+        for (String path : gone) {
+            folder.requireAccess(path);
+        }
+        SortedMap<String, byte[]> fresh = new TreeMap<>();
+        boolean more = false;
+        for (Map.Entry<String, byte[]> one : wanted.entrySet()) {
+            String path = one.getKey();
+            boolean known = Arrays.equals(written.get(path), one.getValue()) && folder.exists(path);
+            if (!known && !folder.holds(path, one.getValue())) {
+                claim(path);
+                fresh.put(path, one.getValue());
+            }
+            more |= !files.contains(path);
+        }
+        if (more || !fresh.isEmpty() || !gone.isEmpty()) {
+            prepare(fresh, gone, wanted.keySet());
+            finish();
+        }
+        written.clear();
+        written.putAll(wanted);
+        List<String> changed = new ArrayList<>(gone);
+        changed.addAll(fresh.keySet());
+        return changed;
+    }
+
+    /** Where each value belongs. A folder that stays keeps the value of its key within it. */
+    private SortedMap<String, byte[]> placed(SortedMap<String, byte[]> values) throws IOException {
+        SortedMap<String, byte[]> paths = new TreeMap<>();
+        KeyPathMapper.paths(values.keySet())
+                .forEach((key, path) -> paths.put(path, values.getOrDefault(key, new byte[0])));
+        String odd = folder.leaveOut(paths, files);
+        if (!odd.isEmpty() && !odd.equals(leftOut)) {
+            say.accept(odd);
+        }
+        leftOut = odd;
+        SortedMap<String, byte[]> placed = new TreeMap<>();
+        for (Map.Entry<String, byte[]> one : paths.entrySet()) {
+            String path = one.getKey();
+            boolean stays = folder.isFolder(path) && !folder.hasOnly(path, files, folders);
+            placed.put(stays ? KeyPathMapper.within(path) : path, one.getValue());
+        }
+        keepNames(placed);
+        return placed;
+    }
+
+    /** Where letter case does not count, a file keeps its name when that of its key changes in nothing else. */
+    private void keepNames(SortedMap<String, byte[]> wanted) throws IOException {
+        Map<String, String> old = new HashMap<>();
+        files.stream()
+                .filter(path -> !wanted.containsKey(path))
+                .forEach(path -> old.put(DirectoryWriter.letters(path), path));
+        List<String> renamed = old.isEmpty()
+                ? List.of()
+                : wanted.keySet().stream()
+                        .filter(path -> old.containsKey(DirectoryWriter.letters(path)))
+                        .toList();
+        if (!renamed.isEmpty() && !folder.letterCaseCounts()) {
+            renamed.forEach(path -> wanted.put(
+                    old.getOrDefault(DirectoryWriter.letters(path), path), wanted.getOrDefault(path, new byte[0])));
+            wanted.keySet().removeAll(renamed);
+        }
+    }
+
+    /** @throws CliException if somebody else's file is there, or in the way */
+    private void claim(String path) throws IOException {
+        String inTheWay = folder.fileAbove(path);
+        String there = inTheWay == null && folder.exists(path) && !folder.isFolder(path) ? path : inTheWay;
+        // who wants a file to have an owner or a mode of its own makes an empty one
+        boolean replaceable = inTheWay == null && (overwrite || folder.holds(path, new byte[0]));
+        if (there != null && !files.contains(there) && !replaceable) {
+            throw new CliException(there + " already exists and was not created by 'latchkey sync'; move it"
+                    + (inTheWay == null ? " or pass --overwrite" : "") + "; nothing was changed");
+        } else if (inTheWay == null) {
+            folder.requireAccess(path);
+        }
+    }
+
+    /** Once the list is saved, the change happens, whoever carries it out. */
+    private void prepare(SortedMap<String, byte[]> fresh, List<String> gone, Set<String> wanted) throws IOException {
+        stage.clear();
+        try {
+            for (Map.Entry<String, byte[]> one : fresh.entrySet()) {
+                stage.add(coming.size(), one.getKey(), one.getValue());
+                coming.add(one.getKey());
+            }
+        } catch (IOException e) {
+            stage.clear();
+            throw e;
+        }
+        going.addAll(gone);
+        files.addAll(wanted);
+        wanted.forEach(path -> folders.addAll(folder.missingAbove(path)));
+        save();
+    }
+
+    /** New files come before old ones go, but for those that need their names. */
+    private boolean finish() throws IOException {
+        if (coming.isEmpty() && going.isEmpty()) {
+            return false;
+        }
+        placeAll(false);
+        for (String path : going) {
+            stage.remove(path);
+        }
+        files.removeAll(going);
+        for (String path : List.copyOf(folders.descendingSet())) { // those within others come first
+            boolean used = files.stream().anyMatch(file -> file.startsWith(path + "/"));
+            if (!used && folder.deleteEmptyFolder(path)) {
+                folders.remove(path);
+            }
+        }
+        placeAll(true);
+        coming.clear();
+        going.clear();
+        save();
+        stage.clear();
+        return true;
+    }
+
+    private void placeAll(boolean last) throws IOException {
+        for (int i = 0; i < coming.size(); i++) {
+            String path = coming.get(i);
+            if (last || (!folder.isFolder(path) && folder.fileAbove(path) == null)) {
+                stage.place(i, path);
+            }
+        }
+    }
+}

@@ -1,0 +1,212 @@
+package io.latchkey.cli.files;
+
+import io.latchkey.cli.support.CliException;
+import io.latchkey.zab.platform.Platform;
+import io.latchkey.zab.platform.RetryingFileOps;
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Writes files into a folder, each at once: who reads one finds the old value or the new. */
+final class DirectoryWriter {
+    private static final String NEW = ".latchkey-new";
+
+    private final Path root;
+
+    /** @param root made if it is missing */
+    DirectoryWriter(Path root) throws IOException {
+        Files.createDirectories(root);
+        this.root = root.toRealPath();
+    }
+
+    /** @throws CliException if it would lie elsewhere */
+    private Path file(String path) {
+        Path file = root.resolve(path).normalize();
+        if (!file.startsWith(root) || file.equals(root)) {
+            throw outside(path);
+        }
+        return file;
+    }
+
+    private CliException outside(String path) {
+        return new CliException("'" + path + "' would be written outside " + root);
+    }
+
+    /**
+     * Takes out what can't be a file of its own here: names that Windows does not have, and where letter case does not
+     * count, as there and on macOS, all but one of those that differ in nothing else.
+     *
+     * @param there the one that stays, if one of them is among these
+     * @return what to tell people; empty if nothing was taken out
+     */
+    String leaveOut(Map<String, byte[]> files, Collection<String> there) throws IOException {
+        Map<String, String> byLetters = new HashMap<>();
+        there.stream().filter(files::containsKey).forEach(path -> byLetters.put(letters(path), path));
+        List<String> odd = new ArrayList<>();
+        for (String path : List.copyOf(files.keySet())) {
+            String other = byLetters.putIfAbsent(letters(path), path);
+            boolean twin = other != null && !other.equals(path) && !letterCaseCounts();
+            if (twin || !Arrays.stream(path.split("/")).allMatch(Platform.of(root)::canName)) {
+                files.remove(path);
+                odd.add("'" + path + "'" + (twin ? " (conflicts with '" + other + "' on this file system)" : ""));
+            }
+        }
+        return odd.isEmpty()
+                ? ""
+                : "skipped keys that are not valid file names in " + root + ": " + String.join(", ", odd)
+                        + "; rename these keys";
+    }
+
+    /** The same for names that differ in letter case only. */
+    static String letters(String path) {
+        return path.toLowerCase(Locale.ROOT);
+    }
+
+    /** Whether names that differ in nothing else are two files. */
+    boolean letterCaseCounts() throws IOException {
+        Path probe = Files.createTempFile(root, ".latchkey-case", NEW);
+        String name = probe.getFileName().toString().toUpperCase(Locale.ROOT);
+        boolean counts = !Files.exists(probe.resolveSibling(name));
+        RetryingFileOps.delete(probe);
+        return counts;
+    }
+
+    boolean exists(String path) {
+        return Files.exists(file(path), LinkOption.NOFOLLOW_LINKS);
+    }
+
+    boolean holds(String path, byte[] value) throws IOException {
+        Path file = file(path);
+        return Files.isRegularFile(file)
+                && Files.size(file) == value.length
+                && Arrays.equals(Files.readAllBytes(file), value);
+    }
+
+    /** Where to write it: a folder that is there keeps the value of its key within it. */
+    String place(String path) {
+        return isFolder(path) ? KeyPathMapper.within(path) : path;
+    }
+
+    boolean isFolder(String path) {
+        return Files.isDirectory(file(path));
+    }
+
+    /** Whether nothing is in a folder, at any depth, but some of these. */
+    boolean hasOnly(String path, Set<String> files, Set<String> folders) throws IOException {
+        try (Stream<Path> all = Files.walk(file(path))) {
+            return all.map(each -> KeyPathMapper.path(root, each))
+                    .allMatch(each -> files.contains(each) || folders.contains(each));
+        }
+    }
+
+    /** The folders below the root in which a file belongs, whether they are there or not. */
+    private List<Path> above(String path) {
+        List<Path> above = new ArrayList<>();
+        Path at = root;
+        for (Path name : root.relativize(file(path))) {
+            at = at.resolve(name);
+            above.add(at);
+        }
+        return above.subList(0, above.size() - 1);
+    }
+
+    /** The file that is where a folder above should be; null if there is none. */
+    @Nullable
+    String fileAbove(String path) {
+        return above(path).stream()
+                .filter(at -> Files.exists(at, LinkOption.NOFOLLOW_LINKS) && !Files.isDirectory(at))
+                .map(at -> KeyPathMapper.path(root, at))
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** The folders above that are yet to be made. */
+    List<String> missingAbove(String path) {
+        return above(path).stream()
+                .filter(at -> !Files.isDirectory(at))
+                .map(at -> KeyPathMapper.path(root, at))
+                .toList();
+    }
+
+    /**
+     * Looks whether files can come and go there.
+     *
+     * @throws CliException if it would lie elsewhere
+     */
+    void requireAccess(String path) throws IOException {
+        Path folder = root;
+        for (Path at : above(path)) {
+            folder = Files.isDirectory(at) ? at : folder;
+        }
+        if (!folder.toRealPath().startsWith(root)) {
+            throw outside(path);
+        } else if (!Files.isWritable(folder)) {
+            throw new AccessDeniedException(folder.toString());
+        }
+    }
+
+    /**
+     * Writes a file, unless it has that content.
+     *
+     * @return whether it was written
+     */
+    boolean write(String path, byte[] value) throws IOException {
+        if (holds(path, value)) {
+            return false;
+        }
+        Path file = withFolders(path);
+        Path fresh = file.resolveSibling("." + file.getFileName() + NEW);
+        RetryingFileOps.delete(fresh);
+        StagingDirectory.write(fresh, value, file);
+        if (Files.isDirectory(file)) {
+            RetryingFileOps.delete(fresh);
+            throw new FileAlreadyExistsException(file.toString(), null, "it is a directory");
+        }
+        RetryingFileOps.move(fresh, file);
+        return true;
+    }
+
+    /** Where a file belongs, in folders that are there. */
+    Path withFolders(String path) throws IOException {
+        for (Path folder : above(path)) {
+            if (!Files.isDirectory(folder)) {
+                Files.createDirectory(folder);
+            } else if (!folder.toRealPath().startsWith(root)) {
+                throw outside(path);
+            }
+        }
+        return file(path);
+    }
+
+    void delete(String path) throws IOException {
+        RetryingFileOps.delete(file(path));
+    }
+
+    /** Whether it is gone. */
+    boolean deleteEmptyFolder(String path) throws IOException {
+        Path folder = file(path);
+        if (!Files.isDirectory(folder, LinkOption.NOFOLLOW_LINKS)) {
+            return true;
+        }
+        try (var within = Files.newDirectoryStream(folder)) {
+            if (within.iterator().hasNext()) {
+                return false;
+            }
+        }
+        RetryingFileOps.delete(folder);
+        return true;
+    }
+}

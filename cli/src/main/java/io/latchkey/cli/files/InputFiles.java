@@ -1,0 +1,349 @@
+package io.latchkey.cli.files;
+
+import io.latchkey.cli.support.CliException;
+import io.latchkey.cli.support.ExitCode;
+import io.latchkey.server.config.ConfigKey;
+import io.latchkey.server.settings.IoErrorMessages;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.Charset;
+import java.nio.charset.CharsetEncoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileVisitOption;
+import java.nio.file.FileVisitResult;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipException;
+import java.util.zip.ZipFile;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Files of a folder or an archive, by their paths with slashes.
+ *
+ * @param folders those at the top, also without any file
+ * @param leftOut paths of what is no key
+ * @param isOurs  whether {@code latchkey export} has written an archive, so that all of it are keys
+ */
+record InputFiles(SortedMap<String, byte[]> files, Set<String> folders, List<String> leftOut, boolean isOurs) {
+    /** Of one value, as the server has it. */
+    static final int VALUE_BYTES_MAX = 1_000_000;
+
+    private static final int FILES_MAX = 100_000;
+    private static final long BYTES_MAX = 256_000_000;
+
+    InputFiles {
+        files = Collections.unmodifiableSortedMap(new TreeMap<>(files));
+        folders = Set.copyOf(folders);
+        leftOut = List.copyOf(leftOut);
+    }
+
+    InputFiles(SortedMap<String, byte[]> files) {
+        this(files, Set.of(), List.of(), false);
+    }
+
+    static InputFiles read(Path source) {
+        return Files.isDirectory(source) ? FolderReader.read(source) : ArchiveReader.read(source);
+    }
+
+    /** Whether that is a file by itself, neither a folder nor an archive. */
+    static boolean isOneFile(Path source) {
+        return Files.isRegularFile(source) && !source.toString().endsWith(".zip") && !ArchiveReader.isArchive(source);
+    }
+
+    /** A file by itself, by its name. */
+    static InputFiles readOne(Path file) {
+        Collector found = new Collector(file);
+        try (InputStream in = Files.newInputStream(file)) {
+            found.add(String.valueOf(file.getFileName()), in.readNBytes(VALUE_BYTES_MAX + 1));
+        } catch (IOException e) {
+            throw new CliException("cannot read " + file + ": " + IoErrorMessages.why(e));
+        }
+        return found.files(false);
+    }
+
+    /** Collects files, as many as are sensible. */
+    static final class Collector {
+        private final Path source;
+        private final SortedMap<String, byte[]> files = new TreeMap<>();
+        private final Set<String> folders = new TreeSet<>();
+        private final List<String> leftOut = new ArrayList<>();
+        private long bytes;
+
+        Collector(Path source) {
+            this.source = source;
+        }
+
+        /** A folder, or what lies in one. */
+        void folder(String path) {
+            int slash = path.indexOf('/');
+            folders.add(slash < 0 ? path : path.substring(0, slash));
+        }
+
+        void leaveOut(String path) {
+            leftOut.add(path);
+        }
+
+        /** @param value at most one byte more than a value may have */
+        void add(String path, byte[] value) {
+            bytes += value.length;
+            if (value.length > VALUE_BYTES_MAX) {
+                throw refused(path + " exceeds the value size limit of " + VALUE_BYTES_MAX + " bytes");
+            } else if (files.size() >= FILES_MAX || bytes > BYTES_MAX) {
+                throw refused("it exceeds the limit of " + FILES_MAX + " files or " + BYTES_MAX + " bytes");
+            } else if (files.put(path, value) != null) {
+                throw refused("it contains " + path + " twice");
+            }
+        }
+
+        CliException refused(String why) {
+            return new CliException(source + ": " + why + "; nothing was changed");
+        }
+
+        InputFiles files(boolean isOurs) {
+            return new InputFiles(files, folders, leftOut, isOurs);
+        }
+    }
+
+    /** What lies in a folder of it, without the folder's name. */
+    InputFiles below(String folder) {
+        String prefix = folder.replaceAll("^/+|/+$", "") + "/";
+        if (prefix.equals("/")) {
+            return this;
+        }
+        SortedMap<String, byte[]> found = new TreeMap<>();
+        files.forEach((path, value) -> {
+            if (path.startsWith(prefix)) {
+                found.put(path.substring(prefix.length()), value);
+            }
+        });
+        if (found.isEmpty()) {
+            throw new CliException(
+                    ExitCode.NOT_FOUND,
+                    "nothing found under '" + folder + "'; the source contains "
+                            + String.join(", ", files.keySet().stream().limit(5).toList()));
+        }
+        return new InputFiles(found, Set.of(), leftOut, isOurs);
+    }
+
+    /** The values by their keys. */
+    SortedMap<String, byte[]> values(String namespace) {
+        SortedMap<String, byte[]> values = new TreeMap<>();
+        files.forEach((path, value) -> {
+            String key = KeyPathMapper.key(path);
+            String problem = new ConfigKey(namespace, key).problem();
+            if (problem != null) {
+                throw new CliException("'" + path + "' is not a valid key: " + problem + "; nothing was changed");
+            } else if (values.put(key, value) != null) {
+                throw new CliException("two files map to the key '" + key + "'; nothing was changed");
+            }
+        });
+        return values;
+    }
+
+    /** Reads a folder. Links count as what they lead to, which must be within the folder too. */
+    private static final class FolderReader extends SimpleFileVisitor<Path> {
+        private static final int DEPTH_MAX = 100;
+
+        private final Path root;
+        private final Path realRoot;
+        private final InputFiles.Collector found;
+
+        private FolderReader(Path root) throws IOException {
+            this.root = root;
+            this.realRoot = root.toRealPath();
+            this.found = new InputFiles.Collector(root);
+        }
+
+        static InputFiles read(Path folder) {
+            try {
+                FolderReader reader = new FolderReader(folder);
+                Files.walkFileTree(folder, EnumSet.of(FileVisitOption.FOLLOW_LINKS), DEPTH_MAX, reader);
+                return reader.found.files(false);
+            } catch (IOException e) {
+                throw new CliException("cannot read " + folder + ": " + IoErrorMessages.why(e));
+            }
+        }
+
+        private String path(Path file) {
+            return KeyPathMapper.path(root, file);
+        }
+
+        private boolean isLeftOut(Path file) throws IOException {
+            if (file.equals(root)) {
+                return false;
+            } else if (KeyPathMapper.isLeftOut(String.valueOf(file.getFileName()))) {
+                found.leaveOut(path(file));
+                return true;
+            } else if (Files.isSymbolicLink(file) && !Files.exists(file)) {
+                throw found.refused(path(file) + " is a broken symbolic link to " + Files.readSymbolicLink(file));
+            } else if (!file.toRealPath().startsWith(realRoot)) {
+                throw found.refused(path(file) + " is a symbolic link that points outside the directory");
+            }
+            return false;
+        }
+
+        @Override
+        public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes) throws IOException {
+            if (isLeftOut(folder)) {
+                return FileVisitResult.SKIP_SUBTREE;
+            } else if (!folder.equals(root)) {
+                found.folder(path(folder));
+            }
+            return FileVisitResult.CONTINUE;
+        }
+
+        @Override
+        public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
+            if (isLeftOut(file)) {
+                return FileVisitResult.CONTINUE;
+            } else if (!attributes.isRegularFile()) {
+                throw found.refused(path(file) + " is not a regular file, or is nested more than " + DEPTH_MAX
+                        + " directories deep");
+            }
+            try (InputStream in = Files.newInputStream(file)) {
+                found.add(path(file), in.readNBytes(InputFiles.VALUE_BYTES_MAX + 1));
+            }
+            return FileVisitResult.CONTINUE;
+        }
+    }
+
+    /**
+     * Reads a zip archive into memory, whatever it was made for: of each file no more than a value can have is
+     * unpacked, and no path leads out of it.
+     */
+    private static final class ArchiveReader {
+        private static final byte[] BEGINNING = {'P', 'K'};
+
+        private ArchiveReader() {}
+
+        /** By its first bytes. */
+        static boolean isArchive(Path file) {
+            try (InputStream in = Files.newInputStream(file)) {
+                return Arrays.equals(in.readNBytes(BEGINNING.length), BEGINNING);
+            } catch (IOException e) {
+                return false; // who reads it tells why
+            }
+        }
+
+        static InputFiles read(Path file) {
+            InputFiles.Collector found = new InputFiles.Collector(file);
+            try (ZipFile zip = open(file, found)) {
+                boolean isOurs = KeyPathMapper.MARK.equals(zip.getComment());
+                for (ZipEntry entry : Collections.list(zip.entries())) {
+                    String path = isOurs ? entry.getName() : entry.getName().replace('\\', '/');
+                    if (isOurs || isFile(path, found)) {
+                        add(path, zip, entry, found);
+                    }
+                }
+                return found.files(isOurs);
+            } catch (IOException e) {
+                throw new CliException(
+                        "cannot read " + file + " as a directory or zip archive: " + IoErrorMessages.why(e));
+            }
+        }
+
+        private static boolean isFile(String path, InputFiles.Collector found) {
+            List<String> names = Arrays.asList(path.split("/"));
+            if (path.startsWith("/") || path.matches("[A-Za-z]:.*") || names.contains("..") || names.contains("")) {
+                throw found.refused("the entry '" + path + "' points outside the archive");
+            } else if (names.stream().anyMatch(KeyPathMapper::isLeftOut)) {
+                found.leaveOut(path);
+                return false;
+            } else if (path.contains("/")) {
+                found.folder(path);
+            }
+            return !path.endsWith("/");
+        }
+
+        private static void add(String path, ZipFile zip, ZipEntry entry, InputFiles.Collector found)
+                throws IOException {
+            try (InputStream in = zip.getInputStream(entry)) {
+                found.add(path, in.readNBytes(InputFiles.VALUE_BYTES_MAX + 1));
+            } catch (ZipException e) {
+                throw found.refused(
+                        "cannot extract " + path + " (" + e.getMessage() + "); the archive may be password-protected");
+            }
+        }
+
+        /** Names that are no UTF-8 are refused by Java. */
+        private static ZipFile open(Path file, InputFiles.Collector found) throws IOException {
+            try {
+                return new ZipFile(file.toFile(), StandardCharsets.UTF_8);
+            } catch (ZipException e) {
+                if (!String.valueOf(e.getMessage()).contains("bad entry name")) {
+                    throw e;
+                }
+                Charset names = CodePage.ofNames(file);
+                if (names == null) {
+                    throw found.refused(
+                            "the entry names are not UTF-8 and their encoding is ambiguous; extract the archive and pass the"
+                                    + " directory");
+                }
+                return new ZipFile(file.toFile(), names);
+            }
+        }
+
+        /** Tells in which code page Windows has written names into an archive, which does not say it. */
+        private static final class CodePage {
+            private static final String CHINA = "GBK";
+            /** Has the characters that people in China use every day, but not the rare ones of GBK. */
+            private static final String DAILY = "GB2312";
+            /** In America, and in the west and the middle of Europe. */
+            private static final List<String> WEST = List.of("IBM437", "IBM850", "IBM852");
+
+            private static final int ASCII_MAX = 127;
+
+            private CodePage() {}
+
+            /** Null if there are several, or none, that make words of them. */
+            static @Nullable Charset ofNames(Path archive) {
+                String chinese = names(archive, CHINA);
+                boolean isChinese = chinese != null && isDaily(chinese);
+                String western = names(archive, WEST.get(0));
+                // a letter that is the same in all of these is the right one
+                boolean isWestern = western != null
+                        && WEST.stream().allMatch(page -> western.equals(names(archive, page)))
+                        && western.chars().filter(c -> c > ASCII_MAX).allMatch(Character::isLetter);
+                return isChinese == isWestern ? null : Charset.forName(isChinese ? CHINA : WEST.get(0));
+            }
+
+            private static boolean isDaily(String names) {
+                if (!Charset.isSupported(DAILY)) {
+                    return true;
+                }
+                CharsetEncoder encoder = Charset.forName(DAILY).newEncoder();
+                int[] foreign = names.chars().filter(c -> c > ASCII_MAX).toArray();
+                long daily = Arrays.stream(foreign)
+                        .filter(c -> Character.isIdeographic(c) && encoder.canEncode((char) c))
+                        .count();
+                return 2 * daily > foreign.length;
+            }
+
+            /** Null if they can't be read so. */
+            private static @Nullable String names(Path archive, String page) {
+                if (!Charset.isSupported(page)) {
+                    return null;
+                }
+                try (ZipFile zip = new ZipFile(archive.toFile(), Charset.forName(page))) {
+                    StringBuilder names = new StringBuilder();
+                    zip.stream().map(ZipEntry::getName).forEach(names::append);
+                    return names.toString();
+                } catch (IOException e) {
+                    return null;
+                }
+            }
+        }
+    }
+}

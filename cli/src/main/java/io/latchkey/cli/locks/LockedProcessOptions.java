@@ -1,0 +1,214 @@
+package io.latchkey.cli.locks;
+
+import io.latchkey.cli.support.ApiClient;
+import io.latchkey.cli.support.CliException;
+import io.latchkey.cli.support.CredentialOptions;
+import io.latchkey.cli.support.DurationConverter;
+import io.latchkey.cli.support.ExitCode;
+import io.latchkey.cli.support.PortDiscovery;
+import io.latchkey.client.ClientOptions;
+import io.latchkey.client.LatchkeyException;
+import io.latchkey.client.LockClient;
+import io.latchkey.protocol.ZPath;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Options shared by the commands that run a process under a lock or as an elected leader. */
+final class LockedProcessOptions {
+    private static final Duration CONNECT_DEFAULT = Duration.ofSeconds(5);
+    /** A JVM that has just started needs this long for a TLS handshake, even if the server responds immediately. */
+    private static final Duration CONNECT_MIN = Duration.ofSeconds(1);
+    /** The error code in the client's message when permission is denied. */
+    private static final String NOT_ALLOWED = "NO_AUTH";
+
+    private static final String READ_ONLY = "READ_ONLY";
+
+    /** The delay before the command reports that it is still connecting. */
+    private static final int PATIENCE_MS = 2_500;
+
+    private static final String REFUSED = "authentication failed";
+    private static final String NO_TLS = "TLS handshake failed";
+
+    /** The action when the lock or leadership is lost. */
+    enum OnLost {
+        /** Terminate the command. */
+        stop,
+        /** Print a warning and let the command continue. */
+        warn
+    }
+
+    @Option(
+            names = "--server",
+            paramLabel = "HOST:PORT[,...]",
+            defaultValue = "localhost:2181",
+            description = "Client ports of the servers. Default: $$LATCHKEY_SERVER, then the ports reported by"
+                    + " $$LATCHKEY_API, then localhost:2181.")
+    private String servers = "localhost:2181";
+
+    @Option(
+            names = "--tls",
+            description = "Connect over TLS; --server must be the TLS port. Implied by --ca and --cert. Default:"
+                    + " $$LATCHKEY_TLS.")
+    private boolean tls;
+
+    @Mixin
+    private final CredentialOptions signIn = new CredentialOptions.Usual();
+
+    @Option(
+            names = "--session",
+            paramLabel = "TIME",
+            converter = DurationConverter.class,
+            defaultValue = "10s",
+            description =
+                    "Session timeout. The lock is released after this long without a heartbeat. Servers allow 4s to 40s by default. Default: ${DEFAULT-VALUE}.")
+    private Duration session = Duration.ofSeconds(10);
+
+    @Option(
+            names = "--on-lost",
+            paramLabel = "ACTION",
+            defaultValue = "stop",
+            description = "Action if the lock or leadership is lost: stop or warn. Default: ${DEFAULT-VALUE}.")
+    OnLost onLost = OnLost.stop;
+
+    @Option(
+            names = "--kill-after",
+            paramLabel = "TIME",
+            converter = DurationConverter.class,
+            defaultValue = "5s",
+            description = "Grace period before COMMAND is killed. Default: ${DEFAULT-VALUE}.")
+    Duration killAfter = Duration.ofSeconds(5);
+
+    /**
+     * Validates a lock or election name without contacting a server.
+     *
+     * @throws CliException if the name is invalid
+     */
+    static void checkName(String name) {
+        String problem = ZPath.problem("/locks/" + name);
+        if (problem != null) {
+            throw new CliException(ExitCode.USAGE, "invalid lock or election name '" + name + "': " + problem);
+        }
+    }
+
+    /**
+     * How to connect.
+     *
+     * @throws IllegalArgumentException if an option is wrong
+     * @throws CliException if a file is wrong
+     */
+    private ClientOptions client(Duration atMost) throws InterruptedException {
+        // a long session timeout suggests a busy host, which may also be slow to connect
+        Duration connect =
+                atMost.isZero() ? longer(session.dividedBy(2), CONNECT_DEFAULT) : longer(atMost, CONNECT_MIN);
+        PortDiscovery.Clients ports = PortDiscovery.clients(servers, tls, signIn, connect);
+        servers = ports.servers();
+        tls = ports.tls();
+        ClientOptions.Builder options =
+                ClientOptions.builder(servers).sessionTimeout(session).connectTimeout(connect);
+        if (!atMost.isZero() && atMost.compareTo(options.build().requestTimeout()) < 0) {
+            options.requestTimeout(atMost); // otherwise retries during an outage would outlast --timeout
+        }
+        signIn.addTo(options, tls, PortDiscovery.login(servers, tls, signIn));
+        return options.build();
+    }
+
+    private static Duration longer(Duration one, Duration other) {
+        return one.compareTo(other) > 0 ? one : other;
+    }
+
+    /** Describes a failed or lost connection, with advice. */
+    static CliException unavailable(Throwable cause) {
+        String why = String.valueOf(cause.getMessage());
+        if (isDenied(why)) {
+            return notGranted(cause);
+        }
+        if (why.contains(REFUSED)) {
+            return new CliException(why.substring(0, why.indexOf(REFUSED)) + REFUSED
+                    + ": the access token is unknown, revoked or expired, or the user name or password is incorrect;"
+                    + " use --token-file FILE, --user NAME or 'latchkey login'");
+        }
+        if (why.contains(ApiClient.REFUSED)) {
+            return new CliException(ExitCode.UNAVAILABLE, why + ApiClient.refusedBy("client.tlsAuthority"));
+        }
+        String advice = why.contains(NO_TLS)
+                ? ApiClient.whatHelps(why)
+                : why.contains("unknown host")
+                        ? "; check the host name in --server"
+                        : why.contains("closed by the server")
+                                ? "; check that --server is a client port, and add --tls if it is the TLS port"
+                                : "; set the address with --server, or start a local server with bin/latchkey dev";
+        return new CliException(ExitCode.UNAVAILABLE, why + advice);
+    }
+
+    /** Describes a lock request that a reachable server rejected. */
+    static CliException notGranted(Throwable cause) {
+        String why = String.valueOf(cause.getMessage());
+        String advice = isDenied(why)
+                ? refusal()
+                : why.contains(READ_ONLY)
+                        ? ": the server is read-only because its disk is nearly full; free disk space, or choose another --server"
+                        : "";
+        return new CliException(ExitCode.NOT_GRANTED, why + advice);
+    }
+
+    private static String refusal() {
+        return ": your roles do not permit this, or you are not authenticated (--token-file, --user or latchkey login);"
+                + " a lock requires the rule 'lock NAME', and an election the rule 'lock election:NAME'";
+    }
+
+    private static boolean isDenied(String why) {
+        return why.contains(NOT_ALLOWED) || why.contains("SIGN_IN_REQUIRED");
+    }
+
+    /** Leaves a margin, because part of the session timeout may have elapsed when this process dies. */
+    Duration killAfterDeath() {
+        Duration part = session.dividedBy(3);
+        return killAfter.compareTo(part) < 0 ? killAfter : part;
+    }
+
+    /**
+     * Connects, and reports a slow connection or a session timeout that the server has clamped.
+     *
+     * @param atMost the connect timeout, or zero for the default
+     * @throws LatchkeyException if none opens a session in time
+     */
+    LockClient connect(Duration atMost, Consumer<String> say) throws InterruptedException {
+        LockClient client = open(client(atMost), say);
+        Duration granted = client.sessionTimeout().orElse(session);
+        if (granted.toMillis() != session.toMillis()) {
+            say.accept("--session " + exact(session) + " is outside the range that the server allows; using "
+                    + exact(granted));
+            session = granted;
+        }
+        return client;
+    }
+
+    private static String exact(Duration time) {
+        return time.toMillis() % 1_000 == 0 ? time.toSeconds() + "s" : time.toMillis() + "ms";
+    }
+
+    private LockClient open(ClientOptions options, Consumer<String> say) throws InterruptedException {
+        CompletableFuture<LockClient> client = LockClient.connectAsync(options).toCompletableFuture();
+        try {
+            try {
+                return client.get(
+                        Math.min(options.connectTimeout().toMillis() / 2, PATIENCE_MS), TimeUnit.MILLISECONDS);
+            } catch (TimeoutException e) {
+                say.accept("no response from " + servers + " yet; retrying for up to "
+                        + DurationConverter.of(options.connectTimeout().toMillis()));
+                return client.get();
+            }
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof LatchkeyException known) {
+                throw known;
+            }
+            throw new IllegalStateException(e.getCause());
+        }
+    }
+}

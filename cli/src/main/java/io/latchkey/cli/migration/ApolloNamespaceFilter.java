@@ -1,0 +1,116 @@
+package io.latchkey.cli.migration;
+
+import io.latchkey.cli.support.CliException;
+import io.latchkey.cli.support.ExitCode;
+import io.latchkey.cli.support.KeyName;
+import io.latchkey.cli.support.Table;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Which namespaces of an export are wanted.
+ *
+ * @param to          our namespace for an application or for a single namespace of it; null for those that applications
+ *                    look for
+ * @param below       an application, with environment, cluster and namespace as far as they matter; empty for all
+ * @param environment empty if there is only one
+ */
+public record ApolloNamespaceFilter(@Nullable KeyName to, String below, String environment) {
+    public ApolloNamespaceFilter {
+        below = below.replaceAll("^/+|/+$", "");
+    }
+
+    /**
+     * Those that are wanted.
+     *
+     * @param say is told of those that can't be had
+     */
+    public List<ApolloNamespace> of(List<ApolloNamespace> all, Consumer<String> say) {
+        List<ApolloNamespace> chosen = all.stream()
+                .filter(each -> (each.path() + "/").startsWith(below.isEmpty() ? "" : below + "/"))
+                .filter(each -> environment.isEmpty() || environment.equalsIgnoreCase(each.environment()))
+                .toList();
+        if (chosen.isEmpty()) {
+            throw new CliException(
+                    ExitCode.NOT_FOUND,
+                    "nothing in the export matches; it contains " + some(all, ApolloNamespace::path));
+        }
+        List<String> applications = distinct(chosen, ApolloNamespace::application);
+        if (to != null && applications.size() > 1) {
+            String name = to.namespace();
+            if (!applications.contains(name)) {
+                throw usage("the export contains several applications, and none is named " + name
+                        + "; select one, for example with --below " + applications.get(0)
+                        + ", or import all with 'latchkey import --all FILE'. Applications: "
+                        + some(chosen, ApolloNamespace::application));
+            }
+            chosen = chosen.stream()
+                    .filter(each -> each.application().equals(name))
+                    .toList();
+        } else if (to == null && applications.contains("")) {
+            throw usage("the file does not name its application; run: latchkey import APPLICATION FILE");
+        }
+        List<String> environments = distinct(chosen, ApolloNamespace::environment);
+        if (environments.size() > 1) {
+            throw usage("the export contains several environments; select one, for example with --env "
+                    + environments.get(0) + ". Environments: " + String.join(", ", environments));
+        }
+        return chosen.stream().filter(each -> isServed(each, say)).toList();
+    }
+
+    private static boolean isServed(ApolloNamespace each, Consumer<String> say) {
+        if (each.isShared() && !each.isInDefaultCluster()) {
+            say.accept("skipped " + each.path() + ": public namespaces are supported only in the default cluster");
+            return false;
+        }
+        return true;
+    }
+
+    /** Each in the namespace in which its applications look for it. */
+    public List<ImportBatch> placed(List<ApolloNamespace> chosen) {
+        Map<String, ApolloNamespace> byPlace = new TreeMap<>();
+        for (ApolloNamespace each : chosen) {
+            String place = place(each);
+            ApolloNamespace other = byPlace.put(place, each);
+            if (other != null) {
+                throw new CliException(
+                        ExitCode.CONFLICT,
+                        other.path() + " and " + each.path() + " both map to the namespace " + place
+                                + "; nothing was changed. Import them separately with --below");
+            }
+        }
+        return byPlace.entrySet().stream()
+                .map(each -> each.getValue().incoming(each.getKey()))
+                .toList();
+    }
+
+    private String place(ApolloNamespace each) {
+        if (to == null) {
+            return each.place(each.application());
+        }
+        boolean isNamed = each.path().equals(below) || to.namespace().endsWith("+" + each.name());
+        String place = isNamed ? to.namespace() : each.place(to.namespace());
+        if (!to.key().isEmpty()) {
+            throw usage("an Apollo namespace cannot be imported under a key prefix; nothing was changed. Run: latchkey"
+                    + " import " + to.namespace() + "+" + each.name() + " FILE ...");
+        }
+        return place;
+    }
+
+    private static List<String> distinct(Collection<ApolloNamespace> all, Function<ApolloNamespace, String> what) {
+        return all.stream().map(what).distinct().sorted().toList();
+    }
+
+    private static String some(Collection<ApolloNamespace> all, Function<ApolloNamespace, String> what) {
+        return Table.some(distinct(all, what));
+    }
+
+    private static CliException usage(String text) {
+        return new CliException(ExitCode.USAGE, text);
+    }
+}

@@ -1,0 +1,204 @@
+package io.latchkey.cli.server;
+
+import io.latchkey.cli.support.CliException;
+import io.latchkey.cli.support.PortDiscovery;
+import io.latchkey.server.KeyFileGenerator;
+import io.latchkey.server.http.support.CompatConfig.OtherCenter;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.StringJoiner;
+import org.jspecify.annotations.Nullable;
+
+/** The nodes that {@code dev} is to run, and where. Problems that can be found before a start are found here. */
+record DevClusterSpec(Path home, List<DevNode> nodes) {
+    static final int NODES_MAX = 7;
+    private static final int PORT_MAX = 65_535;
+    /** Peer ports are searched from this distance above the client ports on, where no well-known ports are. */
+    private static final int PEER_PORT_DISTANCE = 700;
+
+    /**
+     * @param dataDir has a directory for each number of nodes. Otherwise, new nodes without data could form a majority
+     *                against one that has data
+     * @throws CliException with a message that names the flag to change
+     */
+    static DevClusterSpec of(int count, Path dataDir, int clientPort, int httpPort) {
+        check(count >= 1 && count <= NODES_MAX, "--nodes must be between 1 and " + NODES_MAX + ", but is " + count);
+        checkPorts("--client-port", clientPort, count);
+        checkPorts("--http-port", httpPort, count);
+        check(
+                Math.abs(clientPort - httpPort) >= count,
+                "the ranges starting at --client-port " + clientPort + " and --http-port " + httpPort
+                        + " overlap; each server uses one port from each range");
+        for (int i = 0; i < count; i++) {
+            check(free(clientPort + i), busy(clientPort + i, "--client-port", count));
+            check(free(httpPort + i), busy(httpPort + i, "--http-port", count));
+        }
+        Path home = home(dataDir, count);
+        List<DevNode> nodes = new ArrayList<>();
+        int peerPort = clientPort + PEER_PORT_DISTANCE;
+        for (int id = 1; id <= count; id++) {
+            peerPort = freeFrom(peerPort, httpPort, count);
+            nodes.add(new DevNode(id, clientPort + id - 1, httpPort + id - 1, peerPort++, home.resolve("node-" + id)));
+        }
+        return new DevClusterSpec(home, List.copyOf(nodes));
+    }
+
+    static Path home(Path dataDir, int count) {
+        return dataDir.resolve("nodes-" + count);
+    }
+
+    /** One for all nodes, kept from one start to the next: the secrets of Apollo's clients come from it. */
+    private Path apolloKeyFile() {
+        return home.resolve("apollo.key");
+    }
+
+    private static void check(boolean holds, String problem) {
+        if (!holds) {
+            throw new CliException(problem);
+        }
+    }
+
+    private static void checkPorts(String flag, int first, int count) {
+        check(
+                first >= 1 && first + count - 1 <= PORT_MAX,
+                flag + " must be a port between 1 and " + (PORT_MAX - count + 1) + ", but is " + first);
+    }
+
+    private static String busy(int port, String flag, int count) {
+        return "port " + port + " is already in use; choose another with " + flag
+                + (count == 1 ? "" : " (" + count + " consecutive ports are required)");
+    }
+
+    private static int freeFrom(int from, int httpPort, int count) {
+        for (int port = Math.min(from, PORT_MAX); port <= PORT_MAX; port++) {
+            boolean ours = port >= httpPort && port < httpPort + count;
+            if (!ours && free(port)) {
+                return port;
+            }
+        }
+        throw new CliException("no free peer port above " + from + "; choose another --client-port");
+    }
+
+    private static boolean free(int port) {
+        try (ServerSocket socket = new ServerSocket()) {
+            socket.setReuseAddress(true); // a server that has just stopped does not block the port
+            socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 1);
+            return true;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    /**
+     * Makes the directories and writes the configurations.
+     *
+     * @param clientsOf whose clients are served too
+     * @throws CliException if that cannot be done
+     */
+    void prepare(Collection<OtherCenter> clientsOf) {
+        try {
+            Files.createDirectories(home);
+            if (clientsOf.contains(OtherCenter.APOLLO) && Files.notExists(apolloKeyFile())) {
+                KeyFileGenerator.write(apolloKeyFile(), "");
+            }
+            for (DevNode node : nodes) {
+                Files.createDirectories(node.home());
+                Files.writeString(node.configFile(), node.yaml(nodes, clientsOf, apolloKeyFile()));
+            }
+            keepOutOfGit(home.resolveSibling(".gitignore"));
+        } catch (IOException e) {
+            throw new CliException("cannot write to " + home + ": " + e + "; choose another directory with --data-dir");
+        }
+    }
+
+    /** Data in the directory of a project does not belong to its sources. */
+    private static void keepOutOfGit(Path ignore) throws IOException {
+        try {
+            Files.createFile(ignore);
+            Files.writeString(ignore, "*\n");
+        } catch (FileAlreadyExistsException e) {
+            return; // it comes from an earlier start, or the user has made it
+        }
+    }
+
+    /**
+     * One node that {@code dev} runs.
+     *
+     * @param peerPort not used if there is only one node
+     * @param home holds its data
+     */
+    static record DevNode(int id, int clientPort, int httpPort, int peerPort, Path home) {
+        private static final String MODE = "Mode: ";
+        static final String HOST = "127.0.0.1";
+
+        Path configFile() {
+            return home.resolve("latchkey.yaml");
+        }
+
+        Path logFile() {
+            return home.resolve("latchkey.log");
+        }
+
+        String client() {
+            return HOST + ":" + clientPort;
+        }
+
+        String http() {
+            return "http://localhost:" + httpPort;
+        }
+
+        /**
+         * The configuration file of the node, alone or with others; {@code latchkey server --config} accepts it too.
+         */
+        String yaml(Collection<DevNode> all, Collection<OtherCenter> clientsOf, Path apolloKeyFile) {
+            StringJoiner lines = new StringJoiner("\n", "", "\n");
+            lines.add("# Generated on every start of 'latchkey dev'; do not edit.");
+            lines.add("id: " + id);
+            lines.add("data:");
+            lines.add("  dir: " + quoted(home.resolve("data").toString()));
+            lines.add("client:");
+            lines.add("  address: " + HOST);
+            lines.add("  port: " + clientPort);
+            lines.add("  fourLetterWords: \"*\"");
+            lines.add("http:");
+            lines.add("  port: " + httpPort);
+            lines.add("  adminKeyRequired: false");
+            lines.add("  clientsOf: "
+                    + clientsOf.stream().distinct().map(OtherCenter::word).toList());
+            if (clientsOf.contains(OtherCenter.APOLLO)) {
+                lines.add("  apolloKeyFile: " + quoted(apolloKeyFile.toString()));
+            }
+            if (all.size() > 1) {
+                lines.add("peers:");
+                lines.add("  servers:");
+                all.forEach(node -> lines.add("    " + node.id + ": \"" + HOST + ":" + node.peerPort + "\""));
+            }
+            return lines.toString();
+        }
+
+        private static String quoted(String text) {
+            return "\"" + text.replace("\\", "\\\\").replace("\"", "\\\"") + "\"";
+        }
+
+        /**
+         * The role of the node on this machine with that client port, like {@code leader}; null if nobody answers or
+         * the node does not serve.
+         */
+        static @Nullable String mode(int port) {
+            return PortDiscovery.ask(HOST, port, null, "srvr")
+                    .lines()
+                    .filter(line -> line.startsWith(MODE))
+                    .map(line -> line.substring(MODE.length()))
+                    .findFirst()
+                    .orElse(null);
+        }
+    }
+}

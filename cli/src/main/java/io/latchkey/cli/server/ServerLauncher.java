@@ -1,0 +1,312 @@
+package io.latchkey.cli.server;
+
+import io.latchkey.cli.LatchkeyCommand;
+import io.latchkey.cli.support.CliException;
+import io.latchkey.cli.support.ExitCode;
+import io.latchkey.cli.support.Table;
+import io.latchkey.client.LatchkeyException;
+import io.latchkey.client.LockClient;
+import io.latchkey.server.NodeProcess;
+import io.latchkey.server.NodeVerticle;
+import io.latchkey.server.ProcessContext;
+import io.latchkey.server.ServerConfig;
+import io.latchkey.server.backup.ImportTarget;
+import io.latchkey.server.settings.ConfigException;
+import io.latchkey.server.settings.ResolvedSettings;
+import io.latchkey.server.settings.Setting;
+import io.latchkey.server.settings.Settings;
+import io.latchkey.server.settings.SettingsLoader;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintWriter;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * What {@code latchkey server} does, once its arguments are known.
+ *
+ * @param say gets the problems of the configuration, line by line
+ */
+public record ServerLauncher(ProcessContext context, ServerArguments arguments, Consumer<String> say) {
+    private static final Logger log = LoggerFactory.getLogger(ServerLauncher.class);
+
+    /**
+     * Runs a server if its command line is simple, without {@link LatchkeyCommand}.
+     *
+     * @param err gets the problems of the configuration
+     * @return the exit code, or null if the command line is not simple: then nothing was done
+     */
+    public static @Nullable Integer plainly(ProcessContext context, PrintWriter err, String... args) {
+        ServerArguments arguments = ServerArguments.plain(args);
+        if (arguments == null) {
+            return null;
+        }
+        Consumer<String> say =
+                line -> err.println("latchkey " + ServerArguments.COMMAND + ": " + Table.printable(line));
+        try {
+            return new ServerLauncher(context, arguments, say).run();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return ExitCode.INTERRUPTED;
+        } catch (RuntimeException e) {
+            e.printStackTrace(err); // as for any command: the process must end, even if there are other threads
+            return ExitCode.FAILED;
+        } finally {
+            err.flush();
+        }
+    }
+
+    /** @return the exit code, when the server has ended */
+    public int run() throws InterruptedException {
+        ServerConfig config;
+        try {
+            ResolvedSettings settings =
+                    SettingsLoader.load(arguments.file(), context.environment(), arguments.settings());
+            config = ServerConfig.of(settings);
+            settings.notices().forEach(notice -> log.warn("{}", notice));
+        } catch (ConfigException e) {
+            String.valueOf(e.getMessage()).lines().forEach(say);
+            return ExitCode.USAGE;
+        }
+        if (!config.ignoreZooKeeper() && isZooKeepers(config)) {
+            return ExitCode.FAILED;
+        }
+        if (arguments.rehearse()) {
+            new ClassArchiveRun(config.dataDir().resolve("rehearsal")).run();
+        }
+        return new NodeProcess(config, context).run(end()) ? ExitCode.OK : ExitCode.FAILED;
+    }
+
+    private boolean isZooKeepers(ServerConfig config) {
+        try {
+            String problem = ZooKeeperData.problem(
+                    config.dataDir(), config.logDir(), config.logDir().resolve("journal"));
+            if (problem != null) {
+                say.accept(problem);
+            }
+            return problem != null;
+        } catch (IOException e) {
+            say.accept("cannot read " + config.dataDir() + ": " + e);
+            return true;
+        }
+    }
+
+    /**
+     * Completes when the parent process has ended: it may die without stopping its nodes, and these must not stay
+     * behind. Or when standard input has, which that process can also do while it lives.
+     */
+    private CompletableFuture<?> end() {
+        Long parent = arguments.parent();
+        if (parent == null) {
+            return new CompletableFuture<>();
+        } else if (parent == ServerArguments.STANDARD_INPUT) {
+            return CompletableFuture.runAsync(this::readToEnd);
+        }
+        return ProcessHandle.of(parent)
+                .<CompletableFuture<?>>map(ProcessHandle::onExit)
+                .orElseGet(() -> CompletableFuture.completedFuture(null));
+    }
+
+    private void readToEnd() {
+        try {
+            context.stdin().transferTo(OutputStream.nullOutputStream());
+        } catch (IOException e) {
+            log.info("cannot read standard input; treating it as closed", e);
+        }
+    }
+
+    /**
+     * Looks for ZooKeeper's data in a data directory. They are there if a server is started with the {@code zoo.cfg} of
+     * a ZooKeeper server. They must be imported first: otherwise the server would serve an empty tree to applications
+     * that expect their data.
+     */
+    static final class ZooKeeperData {
+        private static final String DIRECTORY = "version-2";
+        private static final String FILES = "{snapshot,log}.*";
+
+        private ZooKeeperData() {}
+
+        /**
+         * Why a server must not start there, and what to do.
+         *
+         * @param own where this server's journal is
+         * @return null if there are no such data, or if this server has data of its own there already
+         * @throws IOException if the directory can't be read
+         */
+        static @Nullable String problem(Path dataDir, Path logDir, Path own) throws IOException {
+            for (Path dir : List.of(dataDir, logDir)) {
+                if (Files.exists(dir.resolve(ImportTarget.UNFINISHED)) && !Files.exists(own)) {
+                    return "an import or restore into " + dir + " was interrupted; run it again, or delete "
+                            + dir.resolve(ImportTarget.UNFINISHED) + " to start with empty data";
+                }
+            }
+            List<Path> found = new ArrayList<>();
+            for (Path dir : dataDir.equals(logDir) ? List.of(dataDir) : List.of(dataDir, logDir)) {
+                Path theirs = dir.resolve(DIRECTORY);
+                if (Files.isDirectory(theirs)) {
+                    try (DirectoryStream<Path> files = Files.newDirectoryStream(theirs, FILES)) {
+                        files.forEach(found::add);
+                    }
+                }
+            }
+            if (found.isEmpty() || Files.exists(own)) {
+                return null;
+            }
+            return found.get(0).getParent() + " contains Apache ZooKeeper data (files: " + found.size()
+                    + "), which this server would ignore. Stop ZooKeeper and import it with: "
+                    + command(dataDir, logDir)
+                    + ". To import from a running ZooKeeper, use a separate data.dir and run: latchkey import zookeeper"
+                    + " --live HOST:PORT. To start with empty data anyway, set data.ignoreZooKeeper: true";
+        }
+
+        /** The command that imports the data to a directory beside ZooKeeper's, where this server looks for it. */
+        private static String command(Path dataDir, Path logDir) {
+            String command = "latchkey import zookeeper " + dataDir;
+            return dataDir.equals(logDir)
+                    ? command + " --data-dir " + dataDir
+                    : command + " --zookeeper-logs " + logDir + " --data-dir " + dataDir + " --data-log-dir " + logDir;
+        }
+    }
+
+    /**
+     * Three nodes in this process that serve, take a write and a snapshot, stop, and start again from what is on their
+     * disks. An archive of the classes that this process has loaded helps a node of an ensemble to start faster.
+     *
+     * @param dir the directory for the nodes' data; it should be empty
+     */
+    private record ClassArchiveRun(Path dir) {
+        private static final int NODES = 3;
+        private static final int WAIT_SECONDS_MAX = 20;
+        private static final int POLL_MS = 10;
+
+        /** @throws CliException if the nodes take too long; the message says why */
+        void run() throws InterruptedException {
+            List<ServerConfig> configs;
+            try {
+                configs = configs();
+            } catch (ConfigException | IOException e) {
+                throw new CliException("warm-up failed: " + e.getMessage());
+            }
+            Vertx vertx = NodeProcess.vertx(configs.get(0));
+            try {
+                live(vertx, configs, true);
+                live(vertx, configs, false);
+            } finally {
+                await(vertx.close());
+            }
+        }
+
+        private List<ServerConfig> configs() throws IOException, ConfigException {
+            List<Integer> ports = freePorts();
+            String servers = IntStream.rangeClosed(1, NODES)
+                    .mapToObj(id -> id + "=127.0.0.1:" + ports.get(id - 1))
+                    .collect(Collectors.joining(","));
+            List<ServerConfig> configs = new ArrayList<>();
+            for (int id = 1; id <= NODES; id++) {
+                Map<Setting<?>, String> flags = new HashMap<>();
+                flags.put(Settings.ID, Integer.toString(id));
+                flags.put(Settings.DATA_DIR, dir.resolve("node-" + id).toString());
+                flags.put(Settings.CLIENT_PORT, "0");
+                flags.put(Settings.HTTP_ENABLED, "false");
+                flags.put(Settings.PEERS_SERVERS, servers);
+                flags.put(Settings.ENGINE_SNAPSHOT_TXNS, "1");
+                configs.add(ServerConfig.of(SettingsLoader.load(null, Map.of(), flags)));
+            }
+            return configs;
+        }
+
+        private static List<Integer> freePorts() throws IOException {
+            List<ServerSocket> sockets = new ArrayList<>();
+            try {
+                for (int i = 0; i < NODES; i++) {
+                    sockets.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
+                }
+                return sockets.stream().map(ServerSocket::getLocalPort).toList();
+            } finally {
+                for (ServerSocket socket : sockets) {
+                    socket.close();
+                }
+            }
+        }
+
+        private static void live(Vertx vertx, List<ServerConfig> configs, boolean writing) throws InterruptedException {
+            List<NodeVerticle> nodes = new ArrayList<>();
+            List<Future<String>> deployed = new ArrayList<>();
+            for (ServerConfig config : configs) {
+                // a node that fails does not serve, which is noticed below
+                NodeVerticle node = new NodeVerticle(config, problem -> {});
+                nodes.add(node);
+                deployed.add(vertx.deployVerticle(node));
+            }
+            await(Future.join(deployed));
+            for (NodeVerticle node : nodes) {
+                until(vertx, "a server is ready", () -> DevClusterSpec.DevNode.mode(node.clientPort()) != null);
+            }
+            if (writing) {
+                write(nodes.get(0).clientPort());
+                for (ServerConfig config : configs) {
+                    Path snapshots = config.dataDir().resolve("snapshots");
+                    until(vertx, "a server takes a snapshot", () -> holdsSnapshot(snapshots));
+                }
+            }
+            for (Future<String> id : deployed) {
+                await(vertx.undeploy(id.result()));
+            }
+        }
+
+        /** Makes a session, and the znodes of a lock. */
+        private static void write(int port) throws InterruptedException {
+            try (LockClient client = LockClient.connect("127.0.0.1:" + port)) {
+                client.lock("rehearsal").acquire().close();
+            } catch (LatchkeyException e) {
+                throw new CliException("warm-up failed: " + e.getMessage());
+            }
+        }
+
+        private static boolean holdsSnapshot(Path snapshots) {
+            try (DirectoryStream<Path> files = Files.newDirectoryStream(snapshots, "snapshot-????????????????")) {
+                return files.iterator().hasNext();
+            } catch (IOException e) {
+                throw new CliException("warm-up cannot read " + snapshots + ": " + e);
+            }
+        }
+
+        private static void until(Vertx vertx, String what, BooleanSupplier holds) throws InterruptedException {
+            long giveUp = System.nanoTime() + TimeUnit.SECONDS.toNanos(WAIT_SECONDS_MAX);
+            while (!holds.getAsBoolean()) {
+                if (System.nanoTime() > giveUp) {
+                    throw new CliException("warm-up timed out after " + WAIT_SECONDS_MAX + " s waiting until " + what);
+                }
+                await(vertx.timer(POLL_MS, TimeUnit.MILLISECONDS));
+            }
+        }
+
+        private static void await(Future<?> future) throws InterruptedException {
+            try {
+                future.toCompletionStage().toCompletableFuture().get(WAIT_SECONDS_MAX, TimeUnit.SECONDS);
+            } catch (ExecutionException | TimeoutException e) {
+                throw new CliException("warm-up failed: " + e);
+            }
+        }
+    }
+}

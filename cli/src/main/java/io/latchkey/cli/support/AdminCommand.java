@@ -1,0 +1,104 @@
+package io.latchkey.cli.support;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.latchkey.server.http.support.AdminKey;
+import io.latchkey.server.settings.IoErrorMessages;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** A command that needs an administrator, or the key on the server's machine. */
+public abstract class AdminCommand extends ApiCommand {
+    public static final String USERS = "/access/users";
+    public static final String ROLES = "/access/roles";
+    public static final String TOKENS = "/access/tokens";
+
+    @Mixin
+    private final AdminKeyOption adminKey = new AdminKeyOption();
+
+    protected AdminCommand() {}
+
+    protected AdminCommand(ApiOptions api) {
+        super(api);
+    }
+
+    protected final JsonNode ask(String path) throws InterruptedException {
+        return send("GET", path, null);
+    }
+
+    protected final JsonNode send(String method, String path, @Nullable Object body) throws InterruptedException {
+        return send(method, path, Map.of(), body);
+    }
+
+    protected final JsonNode send(String method, String path, Map<String, String> headers, @Nullable Object body)
+            throws InterruptedException {
+        return adminKey.send(client(), method, path, headers, body);
+    }
+
+    /** Asks one node, and no other if it does not answer. */
+    protected final JsonNode ask(URI node, String path) throws InterruptedException {
+        return adminKey.send(api().client(List.of(node)), "GET", path, Map.of(), null);
+    }
+
+    /** The address of the first node, for commands that people are told to type. */
+    protected final String node() {
+        return api().nodes().get(0).toString();
+    }
+
+    /**
+     * How commands prove that an administrator has called them. The key itself is not an argument, since all users of a
+     * machine can see arguments.
+     */
+    public static final class AdminKeyOption {
+        @Option(
+                names = "--admin-key-file",
+                paramLabel = "FILE",
+                description = "File containing the admin key. Default: $$LATCHKEY_ADMIN_KEY_FILE, then the key that the"
+                        + " local server generated, if it is readable.")
+        private @Nullable Path file;
+
+        /** Sends what is for administrators, with a body in JSON, as {@link ApiClient#send} does. */
+        public JsonNode send(
+                ApiClient client, String method, String path, Map<String, String> headers, @Nullable Object body)
+                throws InterruptedException {
+            Map<String, String> all = new TreeMap<>(headers);
+            if (file != null) {
+                all.put("Authorization", "Bearer " + read(file));
+            }
+            try {
+                return client.sendJson(method, path, all, body);
+            } catch (AccessDeniedException e) {
+                String own = file == null ? e.keyOfTheNode() : null;
+                if (own != null) {
+                    all.put("Authorization", "Bearer " + own);
+                    return client.sendJson(method, path, all, body);
+                }
+                throw file != null || !(e instanceof AccessDeniedException.SignInRequired)
+                        ? e
+                        : new CliException(
+                                e.exitCode(),
+                                e.getMessage()
+                                        + "; on the server's machine you can also pass --admin-key-file with admin.key from the data directory");
+            }
+        }
+
+        private static String read(Path file) {
+            try {
+                String key = Files.readString(file).strip();
+                if (key.isEmpty() || !AdminKey.fits(key)) {
+                    throw new CliException(file + " does not contain a valid admin key: " + AdminKey.EXPECTED);
+                }
+                return key;
+            } catch (IOException e) {
+                throw new CliException("cannot read the admin key from " + file + ": " + IoErrorMessages.why(e));
+            }
+        }
+    }
+}

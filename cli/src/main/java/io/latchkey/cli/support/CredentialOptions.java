@@ -1,0 +1,347 @@
+package io.latchkey.cli.support;
+
+import io.latchkey.certificates.KeyStoreSource;
+import io.latchkey.client.ClientOptions;
+import io.latchkey.server.security.tls.ClientTls;
+import io.latchkey.server.settings.IoErrorMessages;
+import java.io.Console;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.Objects;
+import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options that say which servers a command trusts, and how it signs in. */
+public abstract class CredentialOptions {
+    private static final String NO_TERMINAL =
+            "pass a password file or --token-file FILE, or run 'latchkey login' first";
+
+    @Option(
+            names = "--ca",
+            paramLabel = "FILE",
+            description =
+                    "CA certificate (PEM) for verifying the server. Default: $$LATCHKEY_CA, then the JVM truststore.")
+    private @Nullable Path authority;
+
+    @Option(
+            names = "--token-file",
+            paramLabel = "FILE",
+            description =
+                    "File containing an access token. Default: $$LATCHKEY_TOKEN_FILE, then the token from 'latchkey"
+                            + " login'.")
+    private @Nullable Path tokenFile;
+
+    @Option(
+            names = "--user",
+            paramLabel = "NAME",
+            description = "Authenticate with this user name and a password. Default: $$LATCHKEY_USER.")
+    private @Nullable String user;
+
+    @Option(
+            names = "--cert",
+            paramLabel = "FILE",
+            description = "Client certificate (PEM or PKCS#12) for mutual TLS. Default: $$LATCHKEY_CERT.")
+    private @Nullable Path certificate;
+
+    @Option(
+            names = "--key",
+            paramLabel = "FILE",
+            description = "Private key (PEM), if it is not in the --cert file. Default: $$LATCHKEY_KEY.")
+    private @Nullable Path key;
+
+    @Option(
+            names = "--cert-password-file",
+            paramLabel = "FILE",
+            description = "File containing the password for --cert or --key. Default: $$LATCHKEY_CERT_PASSWORD_FILE.")
+    private @Nullable Path certificatePasswordFile;
+
+    @Option(names = "--login-file", paramLabel = "FILE", hidden = true)
+    private @Nullable Path loginFile;
+
+    private @Nullable SignInProof proof;
+
+    /** The file with the password of {@code --user}; null to ask for the password. */
+    abstract @Nullable Path passwordFile();
+
+    /** For all commands except those about users. */
+    public static final class Usual extends CredentialOptions {
+        @Option(
+                names = "--password-file",
+                paramLabel = "FILE",
+                description =
+                        "File containing the password for --user. Default: $$LATCHKEY_PASSWORD_FILE, then a prompt.")
+        private @Nullable Path file;
+
+        @Override
+        @Nullable
+        Path passwordFile() {
+            return file;
+        }
+    }
+
+    /** For the commands about users. There, a user's new password is different from the password of the caller. */
+    public static final class ForOthers extends CredentialOptions {
+        @Option(
+                names = "--own-password-file",
+                paramLabel = "FILE",
+                description =
+                        "File containing your own password, for --user. Default: $$LATCHKEY_PASSWORD_FILE, then a prompt.")
+        private @Nullable Path file;
+
+        @Override
+        @Nullable
+        Path passwordFile() {
+            return file;
+        }
+    }
+
+    /**
+     * The proof that the options give; null if they give none: then a kept login is used. Asks for a password at most
+     * once.
+     */
+    public final @Nullable SignInProof proof() {
+        if (tokenFile != null && user != null) {
+            throw new CliException(ExitCode.USAGE, "--token-file and --user cannot be combined");
+        }
+        if (tokenFile != null) {
+            return SignInProof.token(SecretFile.token(tokenFile)); // may have another token than before
+        } else if (proof == null && user != null) {
+            proof = password(user, NO_TERMINAL);
+        }
+        return proof;
+    }
+
+    /** A proof by name and password. Asks for them if they were not given. */
+    public final SignInProof byPassword(String question) {
+        if (tokenFile != null) {
+            throw new CliException(
+                    ExitCode.USAGE,
+                    "an access token takes precedence over a login; to log in, omit --token-file and unset"
+                            + " $LATCHKEY_TOKEN_FILE");
+        }
+        return password(
+                user != null ? user : Terminal.line(question, "pass --user NAME and --password-file FILE"),
+                "pass the password with --password-file FILE");
+    }
+
+    private SignInProof password(String name, String otherwise) {
+        if (name.isEmpty() || name.indexOf(':') >= 0) {
+            throw new CliException(
+                    ExitCode.USAGE, "invalid user name '" + name + "'; it must not be empty or contain a colon");
+        }
+        Path file = passwordFile();
+        return new SignInProof(
+                name,
+                file != null
+                        ? SecretFile.read(file, "the password")
+                        : Terminal.password("Password for " + name, otherwise));
+    }
+
+    public final TokenStore logins() {
+        return new TokenStore(loginFile);
+    }
+
+    public final @Nullable Path authority() {
+        return authority;
+    }
+
+    /** Whether the command has a certificate of its own. Then it needs no kept login, and encrypts its connections. */
+    public final boolean hasCertificate() {
+        if (certificate == null && key != null) {
+            throw new CliException(
+                    ExitCode.USAGE,
+                    "--key " + key
+                            + " specifies a TLS private key and requires --cert FILE. Pass a configuration key as an argument,"
+                            + " without --key");
+        }
+        return certificate != null;
+    }
+
+    /**
+     * TLS that shows the command's own certificate if it has one.
+     *
+     * @param trusted who must have signed the servers' certificates; null for those whom Java trusts
+     * @return null if there is neither
+     */
+    public final @Nullable SSLContext tls(@Nullable Path trusted) {
+        if (!hasCertificate() || certificate == null) {
+            return trusted == null ? null : trusting(trusted);
+        }
+        String password =
+                certificatePasswordFile == null ? null : SecretFile.read(certificatePasswordFile, "the password");
+        try {
+            return ClientTls.showing(
+                    new KeyStoreSource(certificate, key, password),
+                    trusted == null ? null : new KeyStoreSource(trusted, null, null));
+        } catch (NoSuchFileException e) {
+            throw new CliException("file not found: " + e.getFile());
+        } catch (IOException e) {
+            throw new CliException(e.getMessage());
+        }
+    }
+
+    /**
+     * Lets a client sign in as these options say.
+     *
+     * @param tls   whether it connects by TLS, even if no option here asks for it
+     * @param login used if no other proof is given; null for none
+     */
+    public final void addTo(ClientOptions.Builder options, boolean tls, TokenStore.@Nullable Login login) {
+        SSLContext context = tls(authority == null && tls && login != null ? login.authority() : authority);
+        if (context != null) {
+            options.tls(context);
+        } else if (tls) {
+            options.tls();
+        }
+        SignInProof given = proof();
+        if (given != null) {
+            given.addTo(options);
+        } else if (login != null) {
+            options.token(login.token());
+        }
+    }
+
+    /** Whether nothing here says who calls, so that a kept login counts. */
+    public final boolean needsLogin() {
+        return proof() == null && !hasCertificate();
+    }
+
+    /** TLS that trusts only the authorities in that file. */
+    public static SSLContext trusting(Path authority) {
+        try {
+            return Objects.requireNonNull(
+                    ClientOptions.builder("localhost").tls(authority).build().tls(), "TLS was configured");
+        } catch (IllegalArgumentException e) {
+            throw new CliException(e.getMessage());
+        }
+    }
+
+    /**
+     * What a command sends to servers that have users.
+     *
+     * @param user   whose password the secret is; null if it is a token
+     * @param secret as it was given
+     */
+    public record SignInProof(@Nullable String user, String secret) {
+        public static SignInProof token(String text) {
+            return new SignInProof(null, text);
+        }
+
+        /** The value of the header {@code Authorization}. */
+        public String header() {
+            return user == null
+                    ? "Bearer " + secret
+                    : "Basic "
+                            + Base64.getEncoder()
+                                    .encodeToString((user + ":" + secret).getBytes(StandardCharsets.UTF_8));
+        }
+
+        /** @throws IllegalArgumentException if the secret can't be valid */
+        public void addTo(ClientOptions.Builder options) {
+            if (user == null) {
+                options.token(secret);
+            } else {
+                options.credentials(user, secret);
+            }
+        }
+
+        /** Leaves out the secret. */
+        @Override
+        public String toString() {
+            return user == null ? "a token" : user;
+        }
+    }
+
+    /** A file with one secret and nothing else. No error message repeats the secret. */
+    public static final class SecretFile {
+        /** Longer ones would not fit in the header of a request. */
+        private static final int CHARS_MAX = 4_096;
+
+        private SecretFile() {}
+
+        /** A token, without spaces around it. */
+        static String token(Path file) {
+            String what = "the token";
+            String token = read(file, what).strip();
+            if (!token.matches("[!-~]+")) {
+                throw new CliException(file + " must contain only " + what + ", on one line");
+            }
+            return token;
+        }
+
+        /**
+         * The secret, without what editors add: a byte-order mark before it, a line feed behind it.
+         *
+         * @param what it is, as in "the token"
+         */
+        public static String read(Path file, String what) {
+            String text;
+            try {
+                text = Files.readString(file);
+            } catch (IOException e) {
+                throw new CliException("cannot read " + what + " from " + file + ": " + IoErrorMessages.why(e));
+            }
+            String secret = text.replaceFirst("^\uFEFF", "").replaceFirst("\\R\\z", "");
+            if (secret.length() > CHARS_MAX) {
+                throw new CliException(file + " is too long; it must contain only " + what);
+            }
+            if (secret.isBlank() || secret.lines().count() > 1) {
+                throw new CliException(file + " must contain only " + what + ", on one line");
+            }
+            return secret;
+        }
+    }
+
+    /** Asks the person at the terminal. */
+    public static final class Terminal {
+        private Terminal() {}
+
+        /**
+         * Asks for a line.
+         *
+         * @param otherwise what to do where there is no terminal
+         */
+        static String line(String question, String otherwise) {
+            return answered(console(otherwise).readLine("%s: ", question), question);
+        }
+
+        /** Asks for a password, without showing it. */
+        static String password(String question, String otherwise) {
+            char[] typed = console(otherwise).readPassword("%s: ", question);
+            return answered(typed == null ? null : new String(typed), question);
+        }
+
+        /** Asks twice, since people can't see what they type. */
+        public static String newPassword(String user, String otherwise) {
+            String password = password("New password for " + user, otherwise);
+            if (!password.equals(password("Repeat the password", otherwise))) {
+                throw new CliException("the passwords do not match; nothing was changed");
+            }
+            return password;
+        }
+
+        /**
+         * In Java 22 to 24 there is a console even without a terminal. It would read standard input, and find its end.
+         */
+        @SuppressWarnings("SystemConsoleNull")
+        private static Console console(String otherwise) {
+            Console console = System.console();
+            if (console == null) {
+                throw new CliException(ExitCode.USAGE, "cannot prompt without a terminal; " + otherwise);
+            }
+            return console;
+        }
+
+        private static String answered(@Nullable String answer, String question) {
+            if (answer == null || answer.isEmpty()) {
+                throw new CliException("no input for '" + question + "'; nothing was changed");
+            }
+            return answer;
+        }
+    }
+}

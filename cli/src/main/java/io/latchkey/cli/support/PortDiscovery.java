@@ -1,0 +1,183 @@
+package io.latchkey.cli.support;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.latchkey.cli.support.ClientCommand.ApiOptions;
+import io.latchkey.client.session.ConnectString;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.StringJoiner;
+import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A server has one port for its HTTP API and one for clients, and who names either means the server. So each port tells
+ * where the other one is.
+ */
+public final class PortDiscovery {
+    /** Stands before a client port that was given where an HTTP API is needed. */
+    public static final String OF_CLIENTS = "clients://";
+
+    private static final Set<String> LOOPBACK = Set.of("localhost", "127.0.0.1", "::1", "[::1]");
+    private static final int PATIENCE_MS = 3_000;
+    private static final int ANSWER_BYTES_MAX = 4_096;
+    private static final int PAUSE_MS = 300;
+    private static final int USUAL_API = 8080;
+
+    private PortDiscovery() {}
+
+    /**
+     * Client ports that a command connects to.
+     *
+     * @param tls whether by TLS
+     */
+    public record Clients(String servers, boolean tls) {}
+
+    public static boolean isLoopback(String host) {
+        return LOOPBACK.contains(host);
+    }
+
+    /**
+     * The HTTP APIs of servers.
+     *
+     * @param clients their client ports, each behind {@link #OF_CLIENTS}
+     * @param tls how to ask; null for clear text
+     * @throws CliException if no server tells its own: another one may be at the usual port
+     */
+    static List<String> apis(List<String> clients, @Nullable SSLContext tls) {
+        String named = String.join(",", clients).replace(OF_CLIENTS, "");
+        try {
+            List<String> apis = ConnectString.parse(named).hosts().stream()
+                    .map(server -> api(server, tls))
+                    .filter(api -> !api.isEmpty())
+                    .toList();
+            if (!apis.isEmpty()) {
+                return apis;
+            }
+        } catch (IllegalArgumentException e) {
+            throw new CliException(ExitCode.USAGE, "LATCHKEY_SERVER: " + e.getMessage());
+        }
+        throw new CliException(
+                ExitCode.UNAVAILABLE,
+                "no server is reachable at " + named
+                        + " (from LATCHKEY_SERVER); start it, or specify another with --api");
+    }
+
+    /** Empty if the server is silent. One at the usual port has the other one at the usual port too. */
+    private static String api(ConnectString.HostPort server, @Nullable SSLContext tls) {
+        String told = ask(server.host(), server.port(), tls, "http");
+        String answer = told.matches("https?:[1-9][0-9]*") ? told : "";
+        String usual = server.port() == ConnectString.DEFAULT_PORT ? "http:" + USUAL_API : "";
+        String[] parts = (answer.isEmpty() ? usual : answer).split(":", 2);
+        String host = server.host().contains(":") ? "[" + server.host() + "]" : server.host();
+        return parts.length == 2 ? parts[0] + "://" + host + ":" + parts[1] : "";
+    }
+
+    /**
+     * The login for the first of these servers, or null. It is not sent in clear text to another machine.
+     *
+     * @param clients ports for clients
+     */
+    public static TokenStore.@Nullable Login login(String clients, boolean tls, CredentialOptions signIn) {
+        ConnectString.HostPort server = ConnectString.parse(clients).hosts().get(0);
+        boolean secret = tls || signIn.authority() != null || isLoopback(server.host());
+        SSLContext context = tls ? signIn.tls(signIn.authority()) : null;
+        return secret && signIn.needsLogin()
+                ? signIn.logins()
+                        .ofHost(
+                                server.host(),
+                                () -> URI.create(api(server, context)).getPort())
+                : null;
+    }
+
+    /** What a server answers at its client port to a four-letter word; empty if it is silent. */
+    public static String ask(String host, int port, @Nullable SSLContext tls, String word) {
+        try (Socket socket = tls == null ? new Socket() : tls.getSocketFactory().createSocket()) {
+            socket.connect(new InetSocketAddress(host, port), PATIENCE_MS);
+            socket.setSoTimeout(PATIENCE_MS);
+            socket.getOutputStream().write(word.getBytes(StandardCharsets.US_ASCII));
+            return new String(socket.getInputStream().readNBytes(ANSWER_BYTES_MAX), StandardCharsets.US_ASCII);
+        } catch (IOException e) {
+            return "";
+        }
+    }
+
+    /**
+     * The client ports of servers.
+     *
+     * @param named client ports, or URLs of HTTP APIs
+     * @param patience how long to wait until one of these answers
+     * @throws CliException if none does: another server may be at the usual port
+     */
+    public static Clients clients(String named, boolean byTls, CredentialOptions signIn, Duration patience)
+            throws InterruptedException {
+        if (!named.contains("://")) {
+            return new Clients(named, byTls);
+        }
+        ApiOptions api = new ApiOptions(signIn);
+        List<URI> nodes = ApiOptions.nodes(List.of(named.split(",")));
+        boolean tls = byTls
+                || signIn.authority() != null
+                || signIn.hasCertificate()
+                || nodes.stream().anyMatch(PortDiscovery::needsTls);
+        long end = System.nanoTime() + patience.toNanos();
+        while (true) {
+            try {
+                return new Clients(clients(api, nodes, tls), tls);
+            } catch (CliException e) {
+                if (e.exitCode() != ExitCode.UNAVAILABLE || System.nanoTime() - end > 0) {
+                    String why = String.valueOf(e.getMessage());
+                    throw new CliException(e.exitCode(), why.replace("--api", "--server")); // which these commands have
+                }
+                TimeUnit.MILLISECONDS.sleep(PAUSE_MS);
+            }
+        }
+    }
+
+    /** Of all servers that answer, or the last one's failure. */
+    private static String clients(ApiOptions api, List<URI> nodes, boolean tls) throws InterruptedException {
+        StringJoiner servers = new StringJoiner(",");
+        for (URI node : nodes) {
+            try {
+                servers.add(node.getHost() + ":" + port(api, node, tls));
+            } catch (CliException e) {
+                if (servers.length() == 0 && node.equals(nodes.get(nodes.size() - 1))) {
+                    throw e;
+                }
+            }
+        }
+        return servers.toString();
+    }
+
+    /** Who talks to the API by TLS wants no clear text on the network; on this machine there is none. */
+    private static boolean needsTls(URI node) {
+        return "https".equals(node.getScheme()) && !isLoopback(node.getHost());
+    }
+
+    private static int port(ApiOptions api, URI node, boolean tls) throws InterruptedException {
+        int port = ports(api, node).path(tls ? "clientTls" : "client").asInt(-1);
+        if (port < 0) {
+            throw new CliException("locks require a client port " + (tls ? "with" : "without") + " TLS, but " + node
+                    + " has none; set " + (tls ? "client.tlsPort" : "client.port")
+                    + " on that server, or specify another with --server");
+        }
+        return port;
+    }
+
+    private static JsonNode ports(ApiOptions api, URI node) throws InterruptedException {
+        try {
+            return api.client(List.of(node)).get("/ports");
+        } catch (CliException e) {
+            if (e.exitCode() == ExitCode.NOT_FOUND) { // of an earlier release
+                return ApiClient.object().put("client", ConnectString.DEFAULT_PORT);
+            }
+            throw e;
+        }
+    }
+}

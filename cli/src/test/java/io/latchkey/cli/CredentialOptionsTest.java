@@ -1,0 +1,186 @@
+package io.latchkey.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import io.latchkey.cli.support.CredentialOptions.SignInProof;
+import io.latchkey.cli.support.ExitCode;
+import io.latchkey.cli.support.TokenStore;
+import io.latchkey.server.ProcessContext;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+
+/** What commands show to a node that has users; it writes down what it is sent. */
+class CredentialOptionsTest {
+    @TempDir
+    Path dir;
+
+    private final List<String> sent = new CopyOnWriteArrayList<>();
+    private final List<String> paths = new CopyOnWriteArrayList<>();
+    private final Map<String, String> environment = new HashMap<>();
+    private HttpServer node;
+    private URI api;
+    private volatile String answer = "{}";
+
+    @BeforeEach
+    void start() throws IOException {
+        node = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        node.createContext("/", this::answer);
+        node.start();
+        api = URI.create("http://127.0.0.1:" + node.getAddress().getPort());
+        environment.put("LATCHKEY_API", api.toString());
+        environment.put("HOME", dir.toString());
+    }
+
+    @AfterEach
+    void stop() {
+        node.stop(0);
+    }
+
+    private void answer(HttpExchange exchange) throws IOException {
+        paths.add(exchange.getRequestURI().getPath());
+        sent.add(String.valueOf(exchange.getRequestHeaders().getFirst("Authorization")));
+        exchange.getRequestBody().readAllBytes();
+        byte[] body = answer.getBytes(StandardCharsets.UTF_8);
+        exchange.sendResponseHeaders(200, body.length);
+        exchange.getResponseBody().write(body);
+        exchange.close();
+    }
+
+    private CliRun run(String... arguments) {
+        ProcessContext context = new ProcessContext(
+                environment, "", dir, InputStream.nullInputStream(), List.of("no-such-java"), action -> {});
+        StringWriter out = new StringWriter();
+        StringWriter err = new StringWriter();
+        CommandLine root = LatchkeyCommand.commandLine(context, arguments)
+                .setOut(new PrintWriter(out, true))
+                .setErr(new PrintWriter(err, true));
+        return new CliRun(root.execute(arguments), out.toString(), err.toString());
+    }
+
+    private String file(String name, String text) throws IOException {
+        return Files.writeString(dir.resolve(name), text).toString();
+    }
+
+    @Test
+    void what_was_typed_wins_over_the_environment_and_this_over_a_login() throws IOException {
+        TokenStore logins = new TokenStore(dir.resolve(".config/latchkey/logins.json"));
+        logins.keep(List.of(api), new TokenStore.Login("ann", "a", "lk_kept", null));
+        run("ls");
+        environment.put("LATCHKEY_TOKEN_FILE", file("token", "lk_environment\n"));
+        run("ls");
+        run("ls", "--user", "ann", "--password-file", file("password", "pass word \n"));
+        assertThat(sent)
+                .containsExactly(
+                        "Bearer lk_kept", "Bearer lk_environment", new SignInProof("ann", "pass word ").header());
+        run("ls", "--user", "ann", "--password-file", file("password", "\uFEFFpass word \r\n"));
+        assertThat(sent).as("as Windows saves it").last().isEqualTo(sent.get(2));
+        CliRun both = run("ls", "--user", "ann", "--token-file", "x");
+        assertThat(both.exitCode()).isEqualTo(ExitCode.USAGE);
+        assertThat(both.err()).contains("cannot be combined");
+    }
+
+    @Test
+    void a_password_within_the_address_of_a_node_is_in_no_message() {
+        answer = "no JSON";
+        CliRun run = run("ls", "--api", "http://ann:hunter2@" + api.getAuthority());
+        assertThat(run.err()).contains(api + "/api/v1", "is not JSON").doesNotContain("hunter2");
+    }
+
+    @Test
+    void a_login_is_for_one_server_and_for_its_owner() throws IOException {
+        Path file = dir.resolve("new/logins.json");
+        TokenStore logins = new TokenStore(file);
+        logins.keep(List.of(api), new TokenStore.Login("ann", "a", "lk_a", dir.resolve("ca")));
+        URI other = URI.create("https://db1.example:8080");
+        logins.keep(List.of(other), new TokenStore.Login("ben", "b", "lk_b", null));
+        assertThat(logins.of(api)).isEqualTo(new TokenStore.Login("ann", "a", "lk_a", dir.resolve("ca")));
+        assertThat(logins.of(URI.create("https://db1.example:8081"))).isNull();
+        assertThat(logins.ofHost("DB1.example", () -> -1)).isEqualTo(logins.of(other));
+        URI second = URI.create("https://db1.example");
+        logins.keep(List.of(second), new TokenStore.Login("cy", "c", "lk_c", null));
+        assertThat(logins.ofHost("db1.example", () -> 443)).isEqualTo(logins.of(second));
+        assertThat(logins.ofHost("db1.example", () -> -1))
+                .as("for one of two clusters, and nobody says which")
+                .isNull();
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
+                .isEqualTo("rw-------");
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file.getParent())))
+                .isEqualTo("rwx------");
+        logins.forget("a");
+        assertThat(logins.of(api)).isNull();
+        assertThat(logins.of(other)).isNotNull();
+    }
+
+    @Test
+    void the_variable_for_ones_own_password_gives_nobody_else_a_password() throws IOException {
+        environment.put("LATCHKEY_PASSWORD_FILE", file("own", "my own password"));
+        environment.put("LATCHKEY_USER", "ann");
+        answer = "{\"users\": []}";
+        CliRun run = run("users", "add", "ben", "--role", "viewer");
+        assertThat(run.exitCode()).isEqualTo(ExitCode.USAGE);
+        assertThat(run.err()).contains("pass the new password with --password-file FILE");
+        assertThat(sent).containsOnly(new SignInProof("ann", "my own password").header());
+    }
+
+    /** As it stands in examples with curl. */
+    @Test
+    void the_address_may_end_with_the_path_of_the_api() {
+        environment.put("LATCHKEY_API", api + "/api/v1/");
+        assertThat(run("ls").exitCode()).isZero();
+        assertThat(paths).containsExactly("/api/v1/namespaces");
+    }
+
+    @Test
+    void a_file_that_is_not_there_is_one_plain_line() throws IOException {
+        Path none = dir.resolve("none");
+        assertThat(run("ls", "--ca", none.toString()).err())
+                .isEqualTo("latchkey ls: file " + none + " does not exist\n");
+        assertThat(run("ls", "--token-file", none.toString()).err())
+                .isEqualTo("latchkey ls: cannot read the token from " + none + ": file not found\n");
+        assertThat(run("ls", "--token-file", file("other", "x".repeat(10_000))).err())
+                .endsWith("other is too long; it must contain only the token\n");
+        assertThat(sent).isEmpty();
+    }
+
+    /** As Notepad and PowerShell save it. */
+    @Test
+    void a_token_may_come_out_of_a_file_of_windows() throws IOException {
+        assertThat(run("ls", "--token-file", file("marked", "\uFEFFlk_a_b\r\n")).exitCode())
+                .isZero();
+        assertThat(sent).containsExactly("Bearer lk_a_b");
+        Path wide = Files.write(dir.resolve("wide"), "\uFEFFlk_a_b\r\n".getBytes(StandardCharsets.UTF_16LE));
+        assertThat(run("ls", "--token-file", wide.toString()).err()).endsWith("wide: the file is not valid UTF-8\n");
+        CliRun words = run("ls", "--token-file", file("words", "lk_ä_b"));
+        assertThat(words.err()).hasLineCount(1).contains("must contain only the token");
+        assertThat(words.err()).doesNotContain("lk_");
+    }
+
+    @Test
+    void a_new_token_is_alone_on_standard_output() {
+        answer = "{\"id\": \"abc\", \"token\": \"lk_abc_secret\", \"expiresMs\": null}";
+        CliRun run = run("tokens", "create", "app", "--role", "service");
+        assertThat(run.out()).isEqualTo("lk_abc_secret\n");
+        assertThat(run.err()).contains("abc for app", "never").doesNotContain("secret");
+        assertThat(run("tokens", "revoke", "lk_abc_secret").exitCode()).isEqualTo(ExitCode.USAGE);
+    }
+}

@@ -1,0 +1,165 @@
+package io.latchkey.cli.files;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.latchkey.cli.support.CliException;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFileAttributes;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A release is in the folder as a whole or not at all. */
+class DirectoryMirrorTest {
+    @TempDir
+    private Path dir;
+
+    private DirectoryMirror open() throws IOException {
+        return DirectoryMirror.open(dir, "web", false, problem -> {});
+    }
+
+    private static List<String> update(DirectoryMirror mirror, Map<String, String> values) throws IOException {
+        SortedMap<String, byte[]> bytes = new TreeMap<>();
+        values.forEach((key, value) -> bytes.put(key, value.getBytes(StandardCharsets.UTF_8)));
+        return mirror.update(bytes);
+    }
+
+    /** Without what the mirror keeps for itself. */
+    private Map<String, String> files() throws IOException {
+        Map<String, String> files = new TreeMap<>();
+        try (Stream<Path> all = Files.walk(dir)) {
+            for (Path file : all.filter(Files::isRegularFile).toList()) {
+                files.put(dir.relativize(file).toString(), Files.readString(file));
+            }
+        }
+        assertThat(files.remove(".latchkey-sync.json")).isNotNull();
+        return files;
+    }
+
+    @Test
+    void what_cannot_be_changed_as_a_whole_stays_as_it_is() throws IOException {
+        DirectoryMirror mirror = open();
+        update(mirror, Map.of("a", "1", "old", "1", "z", "1"));
+        Files.writeString(dir.resolve("theirs"), "of somebody else");
+        Map<String, String> before = files();
+        for (String key : List.of("theirs", "theirs/below")) {
+            assertThatThrownBy(() -> update(mirror, Map.of("a", "2", key, "2", "z", "2")))
+                    .isInstanceOf(CliException.class)
+                    .hasMessageContaining("theirs already exists")
+                    .hasMessageContaining("nothing was changed");
+            assertThat(files()).isEqualTo(before);
+        }
+        assertThat(update(open(), Map.of("a", "2", "z", "2"))).containsExactly("old", "a", "z");
+        assertThat(files()).isEqualTo(Map.of("a", "2", "z", "2", "theirs", "of somebody else"));
+    }
+
+    @Test
+    void files_become_folders_and_folders_files() throws IOException {
+        DirectoryMirror mirror = open();
+        update(mirror, Map.of("a", "1", "b/c/d", "1", "b/e", "1"));
+        update(mirror, Map.of("a/x/y", "2", "b", "2"));
+        assertThat(files()).isEqualTo(Map.of("a/x/y", "2", "b", "2"));
+        update(mirror, Map.of("a", "3", "a/x/y", "3", "b", "2"));
+        assertThat(files()).isEqualTo(Map.of("a/.value", "3", "a/x/y", "3", "b", "2"));
+        Files.writeString(dir.resolve("a/x/theirs"), "of somebody else");
+        update(open(), Map.of("a", "4"));
+        assertThat(files()).isEqualTo(Map.of("a/.value", "4", "a/x/theirs", "of somebody else"));
+        Files.delete(dir.resolve("a/x/theirs"));
+        update(mirror, Map.of());
+        assertThat(files()).isEmpty();
+        assertThat(dir.resolve("a")).doesNotExist();
+    }
+
+    @Test
+    void the_next_process_does_what_a_killed_one_has_left() throws IOException {
+        update(open(), Map.of("a", "1", "b", "1"));
+        Path stage = Files.createDirectory(dir.resolve(".latchkey-sync.new"));
+        Files.writeString(stage.resolve("1"), "2"); // the first is in its place already
+        Files.writeString(dir.resolve("a"), "2");
+        Files.writeString(dir.resolve(".latchkey-sync.json"), """
+                {"v": 1, "source": "web", "files": ["a", "b", "c/d"], "folders": ["c"],
+                 "coming": ["a", "c/d"], "going": ["b"]}""");
+        DirectoryMirror next = open();
+        assertThat(next.isResumed()).isTrue();
+        assertThat(files()).isEqualTo(Map.of("a", "2", "c/d", "2"));
+        assertThat(stage).doesNotExist();
+        assertThat(open().isResumed()).isFalse();
+    }
+
+    @Test
+    void a_file_keeps_its_owner_group_and_mode_and_comes_back() throws Exception {
+        DirectoryMirror mirror = open();
+        Path file = Files.createFile(dir.resolve("tls.key"));
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r-----"));
+        var owners = file.getFileSystem().getUserPrincipalLookupService();
+        boolean root = Files.getOwner(file).getName().equals("root");
+        if (root) {
+            Files.setOwner(file, owners.lookupPrincipalByName("nobody"));
+            Files.getFileAttributeView(file, PosixFileAttributeView.class)
+                    .setGroup(owners.lookupPrincipalByGroupName("daemon"));
+        }
+        for (String value : List.of("1", "2")) {
+            assertThat(update(mirror, Map.of("tls.key", value))).containsExactly("tls.key");
+            PosixFileAttributes now = Files.readAttributes(file, PosixFileAttributes.class);
+            assertThat(PosixFilePermissions.toString(now.permissions())).isEqualTo("rw-r-----");
+            if (root) {
+                assertThat(now.owner() + " " + now.group()).isEqualTo("nobody daemon");
+            }
+        }
+        assertThat(update(mirror, Map.of("tls.key", "2"))).isEmpty();
+        Files.delete(file);
+        assertThat(update(mirror, Map.of("tls.key", "2"))).containsExactly("tls.key");
+        assertThat(file).content().isEqualTo("2");
+    }
+
+    /** As containers have them; root may do the same in a namespace of its own. */
+    @Test
+    void a_mounted_file_is_written_in_place() throws Exception {
+        Path theirs = Files.createFile(dir.resolve("theirs"));
+        Path conf = Files.createDirectory(dir.resolve("conf"));
+        Files.createFile(conf.resolve("a"));
+        String mounts = "mount --bind \"$0\" \"$1/a\" && shift && exec \"$@\"";
+        List<String> command = new ArrayList<>(List.of("unshare", "--mount", "sh", "-c", mounts, theirs.toString()));
+        command.addAll(List.of(conf.toString(), "java", "-cp", System.getProperty("java.class.path")));
+        command.addAll(List.of(OnMount.class.getName(), conf.toString()));
+        command.set(
+                command.indexOf("java"),
+                ProcessHandle.current().info().command().orElse("java"));
+        assumeTrue(runs(List.of("unshare", "--mount", "sh", "-c", mounts, theirs.toString(), conf.toString(), "true")));
+        assertThat(runs(command)).isTrue();
+        assertThat(theirs).content().isEqualTo("2");
+    }
+
+    private static boolean runs(List<String> command) throws Exception {
+        try {
+            return new ProcessBuilder(command).inheritIO().start().waitFor() == 0;
+        } catch (IOException e) {
+            return false; // there is no such program
+        }
+    }
+
+    /** Keeps a folder in which one file is a mount. */
+    static final class OnMount {
+        private OnMount() {}
+
+        public static void main(String[] args) throws IOException {
+            DirectoryMirror mirror = DirectoryMirror.open(Path.of(args[0]), "web", false, problem -> {});
+            update(mirror, Map.of("a", "a longer one"));
+            update(mirror, Map.of());
+            assertThat(Path.of(args[0], "a")).isEmptyFile();
+            update(mirror, Map.of("a", "2"));
+        }
+    }
+}

@@ -1,0 +1,263 @@
+package io.latchkey.cli.migration;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.sun.net.httpserver.HttpServer;
+import io.latchkey.cli.support.KeyName;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.StringReader;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.charset.Charset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+/** What Nacos and Apollo export becomes what their clients ask for. */
+class NacosApolloExportTest {
+    private static final KeyName SHOP = KeyName.parsePrefix("shop");
+
+    private final List<String> said = new ArrayList<>();
+
+    private static SortedMap<String, byte[]> files(String... pathsAndTexts) {
+        SortedMap<String, byte[]> files = new TreeMap<>();
+        for (int i = 0; i < pathsAndTexts.length; i += 2) {
+            files.put(pathsAndTexts[i], pathsAndTexts[i + 1].getBytes(UTF_8));
+        }
+        return files;
+    }
+
+    private static Map<String, String> values(ImportBatch incoming) {
+        Map<String, String> values = new TreeMap<>();
+        incoming.values().forEach((key, value) -> values.put(key, new String(value, UTF_8)));
+        return values;
+    }
+
+    /** By namespace. */
+    private Map<String, Map<String, String>> apollo(
+            SortedMap<String, byte[]> files, @Nullable KeyName to, String below, String environment) {
+        assertThat(ApolloExport.isOne(files)).isTrue();
+        ApolloNamespaceFilter choice = new ApolloNamespaceFilter(to, below, environment);
+        Map<String, Map<String, String>> found = new TreeMap<>();
+        choice.placed(choice.of(ApolloExport.read(files, said::add), said::add))
+                .forEach(each -> found.put(each.to().toString(), values(each)));
+        return found;
+    }
+
+    private static String items(String... keysAndValues) {
+        StringBuilder items = new StringBuilder("[{\"key\":\"\",\"value\":\"\",\"comment\":\"# why\"}");
+        for (int i = 0; i < keysAndValues.length; i += 2) {
+            items.append(",{\"namespaceId\":0,\"key\":\"")
+                    .append(keysAndValues[i])
+                    .append("\",\"value\":\"")
+                    .append(keysAndValues[i + 1])
+                    .append("\"}");
+        }
+        return items.append("]").toString();
+    }
+
+    @Test
+    void all_that_apollo_has_exported_goes_where_its_clients_look() {
+        SortedMap<String, byte[]> files = files(
+                "ann/shop/app.metadata", "{}",
+                "shop+mysql.appnamespace.metadata", "{\"name\":\"mysql\",\"appId\":\"shop\",\"isPublic\":true}",
+                "ann/shop/PRO/default.cluster.metadata", "{}",
+                "ann/shop/PRO/shop+default+application.properties", items("db.url", "main"),
+                "ann/shop/PRO/shop+default+db.properties", items("url", "reports"),
+                "ann/shop/PRO/shop+default+mysql.properties", items("host", "a"),
+                "ann/shop/PRO/shop+default+limits.yml", items("content", "max: 3\\n"),
+                "ann/shop/PRO/shop+east+db.properties", items("url", "east"),
+                "ann/shop/DEV/shop+default+application.properties", items("db.url", "dev"),
+                "bob/bill/PRO/bill+default+mysql.properties", items("host", "b"));
+        assertThat(apollo(files, null, "", "pro"))
+                .isEqualTo(Map.of(
+                        "shop", Map.of("db.url", "main"),
+                        "shop+db", Map.of("url", "reports"),
+                        "mysql", Map.of("host", "a"),
+                        "shop+limits.yml", Map.of("limits.yml", "max: 3\n"),
+                        "shop-east+db", Map.of("url", "east"),
+                        "bill+mysql", Map.of("host", "b")));
+        assertThat(apollo(files, SHOP, "", "DEV")).isEqualTo(Map.of("shop", Map.of("db.url", "dev")));
+        assertThat(apollo(files, SHOP, "", "PRO")).hasSize(5);
+        assertThat(apollo(files, KeyName.parsePrefix("new"), "bill", "")).containsOnlyKeys("new+mysql");
+        assertThat(apollo(files, KeyName.parsePrefix("bill"), "", ""))
+                .as("has one environment alone")
+                .containsOnlyKeys("bill+mysql");
+        assertThat(apollo(files, KeyName.parsePrefix("new"), "/shop/PRO/default/db/", ""))
+                .containsOnlyKeys("new");
+        assertThatThrownBy(() -> apollo(files, null, "", "")).hasMessageContaining("--env DEV");
+        assertThatThrownBy(() -> apollo(files, KeyName.parsePrefix("new"), "", "PRO"))
+                .hasMessageContaining("bill, shop");
+        assertThatThrownBy(() -> apollo(files, SHOP, "shop/UAT", ""))
+                .hasMessageContaining("nothing in the export matches");
+        assertThatThrownBy(() -> apollo(files, KeyName.parsePrefix("shop/db/"), "shop/PRO/default/db", ""))
+                .hasMessageContaining("latchkey import shop+db FILE");
+    }
+
+    @Test
+    void items_keep_their_names_and_texts() throws IOException {
+        Map<String, String> odd = Map.of(
+                "routes[/api/**]", "orders",
+                "quartz.properties", "classpath:quartz.properties",
+                "a b=c:#!", " \\ \u914d\t\uD83D\uDE00",
+                "line", "one\n",
+                "..", "\uFEFFx",
+                "..x", "\r");
+        Map<String, String> items = new TreeMap<>(odd);
+        items.putAll(
+                Map.of("greeting", "hello", "text", "a\nb\n", "routes[x]", "1", "empty", "", "spring.profiles", "x"));
+        ApolloNamespace.ItemKeys keys = ApolloNamespace.ItemKeys.of(items);
+        assertThat(keys.values())
+                .containsOnlyKeys("greeting", "text", "empty", "a b=c:#!", ApolloNamespace.ItemKeys.FILE);
+        assertThat(keys.leftOut()).containsExactly("spring.profiles");
+        Properties read = new Properties();
+        read.load(new StringReader(
+                new String(keys.values().getOrDefault(ApolloNamespace.ItemKeys.FILE, new byte[0]), UTF_8)));
+        Map<String, String> expected = new TreeMap<>(odd);
+        expected.remove("a b=c:#!");
+        expected.put("routes[x]", "1");
+        assertThat(read).isEqualTo(expected);
+    }
+
+    @Test
+    void one_namespace_is_read_for_what_it_is() {
+        assertThat(apollo(files("application.properties", items("a", "1")), SHOP, "", ""))
+                .isEqualTo(Map.of("shop", Map.of("a", "1")));
+        assertThat(apollo(files("db.properties", items("a", "1")), SHOP, "", ""))
+                .isEqualTo(Map.of("shop+db", Map.of("a", "1")));
+        assertThat(apollo(files("rules.yml", "[{\"key\":\"content\",\"value\":\"a: 1\"}]"), SHOP, "", ""))
+                .isEqualTo(Map.of("shop+rules.yml", Map.of("rules.yml", "a: 1")));
+        assertThat(ApolloExport.isOne(files("tags.json", "[{\"key\":\"a\",\"value\":\"1\"}]")))
+                .isFalse();
+        assertThat(ApolloExport.isOne(files("a.yaml", "[1]", "b.properties", "[x")))
+                .isFalse();
+    }
+
+    @Test
+    void what_an_editor_has_damaged_is_not_taken_for_something_else() {
+        String file = "ann/shop/PRO/shop+default+application.properties";
+        String whole = items("db.url", "main");
+        for (String damaged : List.of(whole.replace("}]", "},]"), "// old\n" + whole, "```json\n" + whole + "\n```")) {
+            assertThatThrownBy(() -> apollo(files(file, damaged), null, "", ""))
+                    .hasMessageContaining(file)
+                    .hasMessageContaining("not valid JSON; export it again");
+        }
+        SortedMap<String, byte[]> ofWindows = new TreeMap<>(Map.of(file, "a=\u4f60".getBytes(Charset.forName("GBK"))));
+        assertThatThrownBy(() -> apollo(ofWindows, null, "", "")).hasMessageContaining("not valid UTF-8");
+    }
+
+    @Test
+    void before_version_2_apollo_wrote_files_as_they_are() {
+        assertThat(apollo(
+                        files(
+                                "ann/shop/PRO/shop+default+application.properties",
+                                        "# why\npool.max = 30\nnote = a=b\\n",
+                                "ann/shop/PRO/shop+default+limits.json", "[{\"max\": 3}]"),
+                        null,
+                        "",
+                        ""))
+                .isEqualTo(Map.of(
+                        "shop",
+                        Map.of("pool.max", "30", ApolloNamespace.ItemKeys.FILE, "note=a=b\\n\n"),
+                        "shop+limits.json",
+                        Map.of("limits.json", "[{\"max\": 3}]")));
+    }
+
+    @Test
+    void all_groups_of_nacos_come_with_their_types() {
+        SortedMap<String, byte[]> files = files(
+                "DEFAULT_GROUP/app.yaml", "a: 1",
+                "DEFAULT_GROUP/shop", "a: 2",
+                "PAY/limits", "{}",
+                "PAY/note", "x",
+                "PAY/a.json", "no json");
+        assertThat(NacosExport.isOne(files.keySet())).as("as before Nacos 2").isTrue();
+        assertThat(NacosExport.read(files, SHOP, "").formats()).isEmpty();
+        files.putAll(files(".metadata.yml", """
+                metadata:
+                - {dataId: app.yaml, group: DEFAULT_GROUP, type: yaml}
+                - {dataId: shop, group: DEFAULT_GROUP, type: yaml}
+                - {dataId: limits, group: PAY, type: json}
+                - {dataId: note, group: PAY, type: text}
+                - {dataId: a.json, group: PAY, type: text}
+                """));
+        SortedMap<String, byte[]> zippedAgain = new TreeMap<>();
+        files.forEach((path, value) -> zippedAgain.put("nacos_config_export/" + path, value));
+        assertThat(NacosExport.withoutFolder(zippedAgain)).isEqualTo(files);
+        ImportBatch all = NacosExport.read(files, SHOP, "");
+        assertThat(values(all)).containsOnlyKeys("app.yaml", "shop", "PAY/limits", "PAY/note", "PAY/a.json");
+        assertThat(all.formats()).isEqualTo(Map.of("shop", "yaml", "PAY/limits", "json", "PAY/a.json", "text"));
+        ImportBatch pay = NacosExport.read(files, KeyName.parsePrefix("shop/PAY/"), "PAY");
+        assertThat(values(pay)).containsOnlyKeys("limits", "note", "a.json");
+        assertThat(pay.formats()).containsKey("PAY/limits");
+        assertThatThrownBy(() -> NacosExport.read(files, SHOP, "none")).hasMessageContaining("the export contains");
+    }
+
+    @Test
+    void what_goes_back_to_nacos_is_what_came() {
+        SortedMap<String, byte[]> keys =
+                files("app.yaml", "a: 1", "shop", "a: 2", "PAY/note", "x", "a/b/c", "1", "\u914d", "1", "empty", "");
+        SortedMap<String, byte[]> files = NacosExport.write(keys, Map.of("shop", "yaml"), said::add);
+        assertThat(said).hasSize(3).anyMatch(each -> each.contains("a/b/c"));
+        ImportBatch back = NacosExport.read(files, SHOP, "");
+        assertThat(values(back)).isEqualTo(Map.of("app.yaml", "a: 1", "shop", "a: 2", "PAY/note", "x"));
+        assertThat(back.formats()).isEqualTo(Map.of("shop", "yaml"));
+    }
+
+    @Test
+    void what_goes_back_to_apollo_is_what_came() {
+        SortedMap<String, Map<String, String>> namespaces = new TreeMap<>(Map.of(
+                "application", Map.of("a", "1", "b/c", "2\n"),
+                "db", Map.of("url", "x"),
+                "rules.yaml", ApolloArchive.document("a: 1".getBytes(UTF_8))));
+        SortedMap<String, byte[]> files = new ApolloArchive("shop", "PRO", "default", namespaces).files();
+        assertThat(files).containsKey("apollo/shop/PRO/shop+default+db.properties");
+        assertThat(new String(files.getOrDefault("shop+db.appnamespace.metadata", new byte[0]), UTF_8))
+                .as("without a comment, the portal refuses it")
+                .contains("\"comment\":\"\"");
+        assertThat(apollo(files, null, "", ""))
+                .isEqualTo(Map.of(
+                        "shop", Map.of("a", "1", ApolloNamespace.ItemKeys.FILE, "b/c=2\\n\n"),
+                        "shop+db", Map.of("url", "x"),
+                        "shop+rules.yaml", Map.of("rules.yaml", "a: 1")));
+        assertThat(ApolloArchive.Place.parse("shop/PRO/east/db").name()).isEqualTo("db");
+        assertThatThrownBy(() -> ApolloArchive.Place.parse("shop")).hasMessageContaining("shop/PRO");
+    }
+
+    @Test
+    void edits_that_nobody_has_released_stay_behind() throws Exception {
+        Map<String, String> answers = Map.of(
+                "/configfiles/json/bill/default/mysql", "{\"host\":\"own\",\"port\":\"1\",\"user\":\"u\"}",
+                "/configfiles/json/shop/default/mysql", "{\"host\":\"a\",\"port\":\"1\",\"user\":\"u\"}");
+        HttpServer apollo = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        apollo.createContext("/", exchange -> {
+            String answer = answers.get(exchange.getRequestURI().getPath());
+            exchange.sendResponseHeaders(answer == null ? 404 : 200, 0);
+            try (OutputStream out = exchange.getResponseBody()) {
+                out.write(answer == null ? new byte[0] : answer.getBytes(UTF_8));
+            }
+        });
+        apollo.start();
+        try {
+            ApolloReleases releases = new ApolloReleases(
+                    URI.create("http://127.0.0.1:" + apollo.getAddress().getPort() + "/"));
+            Map<String, String> edited = Map.of("host", "edited", "user", "u", "new", "1");
+            ApolloNamespace own = new ApolloNamespace("bill", "PRO", "default", "mysql", "shop", edited);
+            assertThat(releases.released(own, said::add).items()).isEqualTo(Map.of("host", "own", "user", "u"));
+            assertThat(said).singleElement().asString().contains("2 unreleased edits");
+            ApolloNamespace never = new ApolloNamespace("bill", "PRO", "default", "new", "", Map.of("a", "1"));
+            assertThat(releases.released(never, said::add).items()).isEmpty();
+        } finally {
+            apollo.stop(0);
+        }
+    }
+}

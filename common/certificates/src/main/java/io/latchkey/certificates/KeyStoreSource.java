@@ -1,0 +1,91 @@
+package io.latchkey.certificates;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.security.KeyStore;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Where certificates are: a file in any form that {@link CertificateFile} reads.
+ *
+ * @param keyFile file with the private key, if that is not in {@code file}; null otherwise
+ * @param password of the store or the key; null if there is none
+ */
+public record KeyStoreSource(
+        Path file, @Nullable Path keyFile, @Nullable String password) {
+    private static final int BYTES_MAX = 1 << 20;
+
+    /** One file without a password. */
+    public KeyStoreSource(Path file) {
+        this(file, null, null);
+    }
+
+    /**
+     * The present contents of the files, one character for each byte. Changes are found by comparing them, since
+     * mounted secrets can change without a new date. Blocks.
+     *
+     * @throws IOException if a file can't be read; the message says which, and why
+     */
+    public Map<Path, String> contents() throws IOException {
+        Map<Path, String> contents = new HashMap<>();
+        contents.put(file, read(file));
+        if (keyFile != null) {
+            contents.put(keyFile, read(keyFile));
+        }
+        return contents;
+    }
+
+    private static String read(Path path) throws IOException {
+        try {
+            if (Files.size(path) > BYTES_MAX) {
+                throw new IOException("the file is too large for a certificate file");
+            }
+            return new String(Files.readAllBytes(path), StandardCharsets.ISO_8859_1);
+        } catch (NoSuchFileException e) {
+            throw new IOException("cannot read " + path + ": file not found", e);
+        } catch (AccessDeniedException e) {
+            throw new IOException("cannot read " + path + ": permission denied", e);
+        } catch (IOException e) {
+            throw new IOException("cannot read " + path + ": " + e.getMessage(), e);
+        }
+    }
+
+    private static CertificateFile in(Map<Path, String> contents, Path path) {
+        return new CertificateFile(
+                path.toString(), contents.getOrDefault(path, "").getBytes(StandardCharsets.ISO_8859_1));
+    }
+
+    /**
+     * The certificate with its key.
+     *
+     * @throws IOException if the contents have none, or the password is wrong; the message says which
+     */
+    public KeyStore identity(Map<Path, String> contents) throws IOException {
+        return in(contents, file).identity(keyFile == null ? null : in(contents, keyFile), password);
+    }
+
+    /**
+     * The certificates alone.
+     *
+     * @throws IOException if the contents have none, or the password is wrong; the message says which
+     */
+    public KeyStore authorities(Map<Path, String> contents) throws IOException {
+        return in(contents, file).authorities(password);
+    }
+
+    char[] secret() {
+        return password == null ? new char[0] : password.toCharArray();
+    }
+
+    /** Leaves out the password. */
+    @Override
+    public String toString() {
+        return file + (keyFile == null ? "" : " with " + keyFile);
+    }
+}

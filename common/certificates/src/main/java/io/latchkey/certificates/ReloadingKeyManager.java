@@ -1,0 +1,186 @@
+package io.latchkey.certificates;
+
+import java.io.IOException;
+import java.net.Socket;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.Principal;
+import java.security.PrivateKey;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.Map;
+import java.util.stream.Stream;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.X509ExtendedKeyManager;
+import org.jspecify.annotations.Nullable;
+
+/** Gives a port the certificate that its files have now: each handshake asks for it again. Any thread. */
+public final class ReloadingKeyManager extends X509ExtendedKeyManager {
+    private final KeyStoreSource files;
+    private volatile Loaded loaded;
+
+    /**
+     * What the files had at one moment.
+     *
+     * @param mark stands before its aliases, since a handshake first asks for an alias and then for certificate and
+     *     key, and these have to be a pair
+     * @param before what was loaded before, for handshakes under way; null if there was nothing
+     */
+    private record Loaded(
+            String mark,
+            X509ExtendedKeyManager keys,
+            Map<Path, String> contents,
+            Instant expires,
+            @Nullable Loaded before) {
+        Loaded after(Loaded other) {
+            String next = other.mark.equals("a.") ? "b." : "a.";
+            return new Loaded(
+                    next, keys, contents, expires, new Loaded(other.mark, other.keys, Map.of(), other.expires, null));
+        }
+
+        @Nullable
+        String marked(@Nullable String alias) {
+            return alias == null ? null : mark + alias;
+        }
+
+        /** Whoever has given that alias. */
+        Loaded of(String alias) {
+            return before != null && alias.startsWith(before.mark) ? before : this;
+        }
+
+        String unmarked(String alias) {
+            return alias.substring(mark.length());
+        }
+    }
+
+    private ReloadingKeyManager(KeyStoreSource files, Loaded loaded) {
+        this.files = files;
+        this.loaded = loaded;
+    }
+
+    /** @throws IOException if the files have no certificate with its key; the message says what is wrong */
+    public static ReloadingKeyManager of(KeyStoreSource files) throws IOException {
+        return new ReloadingKeyManager(files, load(files, files.contents()));
+    }
+
+    /**
+     * Reads the files again if they have changed.
+     *
+     * @return whether there is another certificate now
+     * @throws IOException if the new files can't be used; then the certificate from before stays
+     */
+    public boolean refresh() throws IOException {
+        Map<Path, String> contents = files.contents();
+        if (contents.equals(loaded.contents())) {
+            return false;
+        }
+        loaded = load(files, contents).after(loaded);
+        return true;
+    }
+
+    /** When the first certificate of the chain expires. */
+    public Instant expires() {
+        return loaded.expires();
+    }
+
+    private static Loaded load(KeyStoreSource files, Map<Path, String> contents) throws IOException {
+        try {
+            KeyStore store = files.identity(contents);
+            KeyManagerFactory factory = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+            factory.init(store, files.secret());
+            for (String alias : Collections.list(store.aliases())) {
+                if (store.isKeyEntry(alias)) {
+                    checkFit(files, store, alias);
+                    for (KeyManager manager : factory.getKeyManagers()) {
+                        if (manager instanceof X509ExtendedKeyManager keys) {
+                            return new Loaded("a.", keys, contents, expires(store, alias), null);
+                        }
+                    }
+                }
+            }
+        } catch (GeneralSecurityException e) {
+            throw new IOException(files + ": " + e.getMessage(), e);
+        }
+        throw new IOException(files + " contains no certificate with a private key");
+    }
+
+    /** Checks that key and certificate belong together. Otherwise each handshake would fail. */
+    private static void checkFit(KeyStoreSource files, KeyStore store, String alias)
+            throws GeneralSecurityException, IOException {
+        PrivateKey key = (PrivateKey) store.getKey(alias, files.secret());
+        X509Certificate certificate = (X509Certificate) store.getCertificate(alias);
+        if (!KeyPairs.fit(key, certificate.getPublicKey())) {
+            throw new IOException(files + ": the private key does not match the first certificate");
+        }
+    }
+
+    private static Instant expires(KeyStore store, String alias) throws GeneralSecurityException {
+        Instant first = Instant.MAX;
+        for (java.security.cert.Certificate certificate : store.getCertificateChain(alias)) {
+            Instant end = ((X509Certificate) certificate).getNotAfter().toInstant();
+            first = end.isBefore(first) ? end : first;
+        }
+        return first;
+    }
+
+    @Override
+    public String @Nullable [] getClientAliases(String keyType, Principal @Nullable [] issuers) {
+        Loaded now = loaded;
+        String[] found = now.keys().getClientAliases(keyType, issuers);
+        return found == null
+                ? null
+                : Stream.of(found).map(alias -> now.mark() + alias).toArray(String[]::new);
+    }
+
+    @Override
+    public @Nullable String chooseClientAlias(
+            String[] keyType, Principal @Nullable [] issuers, @Nullable Socket socket) {
+        Loaded now = loaded;
+        return now.marked(now.keys().chooseClientAlias(keyType, issuers, socket));
+    }
+
+    @Override
+    public String @Nullable [] getServerAliases(String keyType, Principal @Nullable [] issuers) {
+        Loaded now = loaded;
+        String[] found = now.keys().getServerAliases(keyType, issuers);
+        return found == null
+                ? null
+                : Stream.of(found).map(alias -> now.mark() + alias).toArray(String[]::new);
+    }
+
+    @Override
+    public @Nullable String chooseServerAlias(String keyType, Principal @Nullable [] issuers, @Nullable Socket socket) {
+        Loaded now = loaded;
+        return now.marked(now.keys().chooseServerAlias(keyType, issuers, socket));
+    }
+
+    @Override
+    public @Nullable String chooseEngineServerAlias(
+            String keyType, Principal @Nullable [] issuers, @Nullable SSLEngine engine) {
+        Loaded now = loaded;
+        return now.marked(now.keys().chooseEngineServerAlias(keyType, issuers, engine));
+    }
+
+    @Override
+    public @Nullable String chooseEngineClientAlias(
+            String[] keyType, Principal @Nullable [] issuers, @Nullable SSLEngine engine) {
+        Loaded now = loaded;
+        return now.marked(now.keys().chooseEngineClientAlias(keyType, issuers, engine));
+    }
+
+    @Override
+    public X509Certificate @Nullable [] getCertificateChain(String alias) {
+        Loaded then = loaded.of(alias);
+        return then.keys().getCertificateChain(then.unmarked(alias));
+    }
+
+    @Override
+    public @Nullable PrivateKey getPrivateKey(String alias) {
+        Loaded then = loaded.of(alias);
+        return then.keys().getPrivateKey(then.unmarked(alias));
+    }
+}

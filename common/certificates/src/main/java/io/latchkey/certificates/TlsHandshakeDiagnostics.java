@@ -1,0 +1,82 @@
+package io.latchkey.certificates;
+
+import java.security.cert.CertPathBuilderException;
+import java.security.cert.CertPathValidatorException;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateExpiredException;
+import java.security.cert.CertificateNotYetValidException;
+import java.security.cert.X509Certificate;
+import org.jspecify.annotations.Nullable;
+
+/** Says why two programs can't agree on TLS. Java often says only that a check has failed. */
+public final class TlsHandshakeDiagnostics {
+    /** In the reason when the other end has to replace its certificate. */
+    public static final String SHOWN_EXPIRED = "presented by the peer has expired";
+
+    /** In the reason when the other end dislikes the certificate of this one. */
+    public static final String SHOWN_TO_IT = "the certificate presented to it";
+
+    private static final String ALERT = "Received fatal alert: ";
+
+    private TlsHandshakeDiagnostics() {}
+
+    /** In one line; "it" is the other end. Never repeats what the other end has sent. */
+    public static String why(Throwable failure) {
+        Throwable last = failure;
+        X509Certificate judged = null;
+        for (Throwable each = failure; each != null && (each == failure || each != last); each = each.getCause()) {
+            last = each;
+            if (each instanceof CertPathValidatorException invalid) {
+                judged = judged(invalid);
+            } else if (each instanceof CertificateExpiredException) {
+                return "the certificate" + of(judged) + " " + SHOWN_EXPIRED + ": "
+                        + (judged == null
+                                ? each.getMessage()
+                                : "it expired at " + judged.getNotAfter().toInstant());
+            } else if (each instanceof CertificateNotYetValidException) {
+                return "the certificate" + of(judged)
+                        + " presented by the peer is not valid yet, or the local clock is wrong: "
+                        + (judged == null
+                                ? each.getMessage()
+                                : "it is valid from " + judged.getNotBefore().toInstant());
+            } else if (each instanceof CertPathBuilderException) {
+                return "the peer's certificate is not signed by a trusted CA";
+            }
+        }
+        String text = last.getMessage() == null ? last.toString() : last.getMessage();
+        if (text.startsWith(ALERT)) {
+            return alert(text.substring(ALERT.length()));
+        }
+        return text.equals("Empty client certificate chain")
+                ? "the peer presented no certificate from a trusted CA"
+                : text;
+    }
+
+    private static @Nullable X509Certificate judged(CertPathValidatorException invalid) {
+        int index = invalid.getIndex();
+        if (invalid.getCertPath() == null || index < 0) {
+            return null;
+        }
+        Certificate found = invalid.getCertPath().getCertificates().get(index);
+        return found instanceof X509Certificate certificate ? certificate : null;
+    }
+
+    private static String of(@Nullable X509Certificate certificate) {
+        return certificate == null
+                ? ""
+                : " of " + certificate.getSubjectX500Principal().getName();
+    }
+
+    /** What the other end says of this one. */
+    private static String alert(String name) {
+        return switch (name) {
+            case "certificate_expired" ->
+                "the peer reports that " + SHOWN_TO_IT + " has expired (" + ALERT + name + ")";
+            case "certificate_revoked" -> "the peer reports that " + SHOWN_TO_IT + " is revoked (" + ALERT + name + ")";
+            case "unknown_ca", "certificate_unknown", "bad_certificate" ->
+                "the peer does not trust " + SHOWN_TO_IT + " (" + ALERT + name + ")";
+            case "certificate_required" -> "the peer requires a client certificate (" + ALERT + name + ")";
+            default -> ALERT + name;
+        };
+    }
+}

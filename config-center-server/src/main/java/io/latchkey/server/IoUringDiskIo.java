@@ -1,0 +1,293 @@
+package io.latchkey.server;
+
+import io.latchkey.zab.storage.AsyncDiskIo;
+import io.netty.channel.IoEvent;
+import io.netty.channel.IoEventLoop;
+import io.netty.channel.IoHandler;
+import io.netty.channel.IoHandlerContext;
+import io.netty.channel.IoRegistration;
+import io.netty.channel.unix.Buffer;
+import io.netty.channel.unix.Errors;
+import io.netty.channel.unix.FileDescriptor;
+import io.netty.channel.uring.IoUringIoEvent;
+import io.netty.channel.uring.IoUringIoHandle;
+import io.netty.channel.uring.IoUringIoHandler;
+import io.netty.channel.uring.IoUringIoHandlerConfig;
+import io.netty.channel.uring.IoUringIoOps;
+import io.netty.util.concurrent.EventExecutor;
+import io.netty.util.concurrent.ThreadAwareExecutor;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.internal.VertxInternal;
+import java.io.IOException;
+import java.lang.ref.Reference;
+import java.net.URLDecoder;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.IntConsumer;
+import org.jspecify.annotations.Nullable;
+
+/** A {@link DiskRing} for each event loop of a Vert.x; none where its loops don't use io_uring. */
+public final class IoUringDiskIo implements AsyncDiskIo {
+    private final Map<Thread, Ring> rings = new ConcurrentHashMap<>();
+
+    private IoUringDiskIo() {}
+
+    /** Until {@link #close}. */
+    public static Future<IoUringDiskIo> open(Vertx vertx) {
+        IoUringDiskIo rings = new IoUringDiskIo();
+        List<Future<Void>> all = new ArrayList<>();
+        for (EventExecutor each : ((VertxInternal) vertx).nettyEventLoopGroup()) {
+            if (each instanceof IoEventLoop loop && loop.isCompatible(IoUringIoHandle.class)) {
+                all.add(rings.add(loop));
+            }
+        }
+        return Future.all(all).map(rings);
+    }
+
+    private Future<Void> add(IoEventLoop loop) {
+        Promise<Void> added = Promise.promise();
+        DiskRing disk = new DiskRing();
+        loop.register(disk).addListener(done -> {
+            if (done.isSuccess()) {
+                rings.put(Thread.currentThread(), new Ring(loop, (IoRegistration) done.getNow(), disk));
+                added.complete();
+            } else {
+                added.fail(done.cause());
+            }
+        });
+        return added.future();
+    }
+
+    private record Ring(IoEventLoop loop, IoRegistration registration, DiskRing disk) {}
+
+    @Override
+    public boolean isHere() {
+        return rings.containsKey(Thread.currentThread());
+    }
+
+    private Ring here() {
+        return Objects.requireNonNull(
+                rings.get(Thread.currentThread()), "the current thread is not an io_uring event loop");
+    }
+
+    @Override
+    public File open(Path path) throws IOException {
+        return new RingFile(Opening.of(path));
+    }
+
+    /** Any of the loops may write to it. */
+    private final class RingFile implements File {
+        private final FileDescriptor file;
+
+        RingFile(FileDescriptor file) {
+            this.file = file;
+        }
+
+        @Override
+        public void write(ByteBuffer blocks, long position, Consumer<@Nullable IOException> ended) {
+            Ring ring = here();
+            ring.disk().write(ring.registration(), file, blocks, position, ended);
+        }
+
+        @Override
+        public void close() throws IOException {
+            file.close();
+        }
+    }
+
+    /** Once nothing is written any more. */
+    public Future<?> close() {
+        List<Future<Void>> all = new ArrayList<>();
+        for (Ring ring : List.copyOf(rings.values())) {
+            Promise<Void> closed = Promise.promise();
+            all.add(closed.future());
+            ring.loop().execute(() -> {
+                rings.remove(Thread.currentThread());
+                ring.registration().cancel();
+                closed.complete();
+            });
+        }
+        return Future.all(all);
+    }
+
+    /**
+     * Opens a file for a {@link DiskRing}, by an io_uring of its own: Java shows nobody the descriptor of a file that
+     * it has opened.
+     */
+    private static final class Opening implements IoUringIoHandle {
+        private static final int ENTRIES = 8;
+
+        // as linux/io_uring.h and fcntl.h have them
+        private static final byte OPEN = 18;
+        private static final int RELATIVE_TO_DIRECTORY = -100;
+        private static final int WRITE_ONLY_AND_SYNC = 0x1001;
+        private static final int CLOSE_ON_EXEC = 0x80000;
+        /** O_DIRECT of x86 and of ARM. To the other one, each means that only a directory may be opened. */
+        private static final List<Integer> PAST_THE_PAGE_CACHE = List.of(0x4000, 0x10000);
+
+        private static final int NO_DIRECTORY = -20;
+
+        private @Nullable Integer opened;
+
+        private Opening() {}
+
+        /** For writes past the page cache, each with its sync. */
+        static FileDescriptor of(Path path) throws IOException {
+            IoHandler ring = ring();
+            try {
+                int file = NO_DIRECTORY;
+                for (int way : PAST_THE_PAGE_CACHE) {
+                    if (file == NO_DIRECTORY) {
+                        file = new Opening().open(path, way, ring);
+                    }
+                }
+                if (file < 0) {
+                    throw Errors.newIOException("open " + path, file);
+                }
+                return new FileDescriptor(file);
+            } finally {
+                ring.prepareToDestroy();
+                ring.destroy();
+            }
+        }
+
+        private static IoHandler ring() throws IOException {
+            try {
+                IoHandler ring = IoUringIoHandler.newFactory(new IoUringIoHandlerConfig().setRingSize(ENTRIES))
+                        .newHandler(new Here(Thread.currentThread()));
+                ring.initialize();
+                return ring;
+            } catch (RuntimeException e) { // as where the process may open no more files
+                throw new IOException("cannot create an io_uring instance to open the file", e);
+            }
+        }
+
+        private int open(Path path, int way, IoHandler ring) throws IOException {
+            byte[] name = bytes(path);
+            ByteBuffer text = ByteBuffer.allocateDirect(name.length + 1).put(0, name);
+            int options = WRITE_ONLY_AND_SYNC | CLOSE_ON_EXEC | way;
+            try {
+                ring.register(this).submit(DiskRing.operation(OPEN, RELATIVE_TO_DIRECTORY, 0, text, 0, options));
+                while (opened == null) {
+                    ring.run(UNTIL_IT_ENDS);
+                }
+                return opened;
+            } catch (Exception e) { // the ring's
+                throw new IOException("cannot open " + path, e);
+            } finally {
+                Reference.reachabilityFence(text); // until the kernel has read it
+            }
+        }
+
+        /** The name as it is on the disk, in whatever encoding; only its URI has these bytes. */
+        private static byte[] bytes(Path path) {
+            String uri = path.toUri().getRawPath();
+            return URLDecoder.decode(uri.replace("+", "%2B"), StandardCharsets.ISO_8859_1)
+                    .getBytes(StandardCharsets.ISO_8859_1);
+        }
+
+        @Override
+        public void handle(IoRegistration registration, IoEvent end) {
+            opened = ((IoUringIoEvent) end).res();
+        }
+
+        @Override
+        public void close() {
+            // the ring is closed by who has opened it
+        }
+
+        /** The ring serves the thread that opens the file. */
+        private record Here(Thread thread) implements ThreadAwareExecutor {
+            @Override
+            public boolean isExecutorThread(Thread one) {
+                return one == thread;
+            }
+
+            @Override
+            public void execute(Runnable command) {
+                command.run();
+            }
+        }
+
+        private static final IoHandlerContext UNTIL_IT_ENDS = new IoHandlerContext() {
+            @Override
+            public boolean canBlock() {
+                return true;
+            }
+
+            @Override
+            public long delayNanos(long now) {
+                return 0;
+            }
+
+            @Override
+            public long deadlineNanos() {
+                return -1; // none
+            }
+        };
+    }
+
+    /**
+     * Has Linux write to disk while an event loop goes on, by the io_uring that the loop's sockets use too. On the
+     * loop's thread alone; one write at a time.
+     */
+    private static final class DiskRing implements IoUringIoHandle {
+        /** As linux/io_uring.h has it. */
+        private static final byte WRITE = 23;
+
+        private @Nullable IntConsumer waiting;
+
+        /** See {@link AsyncDiskIo.File#write}. */
+        void write(
+                IoRegistration ring,
+                FileDescriptor file,
+                ByteBuffer blocks,
+                long position,
+                Consumer<@Nullable IOException> ended) {
+            int length = blocks.remaining();
+            waiting = written -> {
+                if (written == length) {
+                    ended.accept(null);
+                } else if (written > 0) {
+                    write(ring, file, blocks.position(blocks.position() + written), position + written, ended);
+                } else {
+                    ended.accept(
+                            written == 0
+                                    ? new IOException("zero bytes written")
+                                    : Errors.newIOException("write", written));
+                }
+            };
+            ring.submit(operation(WRITE, file.intValue(), position, blocks, length, 0));
+        }
+
+        static IoUringIoOps operation(byte what, int file, long position, ByteBuffer bytes, int length, int options) {
+            long address = Buffer.memoryAddress(bytes) + bytes.position();
+            short none = 0;
+            return new IoUringIoOps(
+                    what, (byte) 0, none, file, position, address, length, options, 0L, none, none, 0, 0L);
+        }
+
+        @Override
+        public void handle(IoRegistration ring, IoEvent end) {
+            IntConsumer told = waiting;
+            if (told != null) {
+                waiting = null;
+                told.accept(((IoUringIoEvent) end).res());
+            }
+        }
+
+        @Override
+        public void close() {
+            // the loop's ring stays open
+        }
+    }
+}

@@ -1,0 +1,291 @@
+package io.latchkey.server;
+
+import io.latchkey.server.audit.AuditTrail;
+import io.latchkey.server.audit.AuditWriteRule;
+import io.latchkey.server.common.MemoryBudget;
+import io.latchkey.server.config.ClientWriteValidator.UncheckedValueRule;
+import io.latchkey.server.config.HistoryLimits;
+import io.latchkey.server.config.NamespacePolicyRule;
+import io.latchkey.server.config.ReleaseRule;
+import io.latchkey.server.config.ReleaseStore;
+import io.latchkey.server.config.RevisionRule;
+import io.latchkey.server.config.UndoRetention;
+import io.latchkey.server.http.support.AdminKey;
+import io.latchkey.server.http.support.HttpConfig;
+import io.latchkey.server.lock.LeaseService;
+import io.latchkey.server.membership.ClusterCapacity;
+import io.latchkey.server.membership.ClusterMembers;
+import io.latchkey.server.membership.Feature;
+import io.latchkey.server.membership.FeatureLevels;
+import io.latchkey.server.peer.PeerAddress;
+import io.latchkey.server.peer.PeerConfig;
+import io.latchkey.server.replica.QuotaRule;
+import io.latchkey.server.replica.SessionIds;
+import io.latchkey.server.security.authn.PasswordChecker;
+import io.latchkey.server.security.authz.ClientPortAuthorizer;
+import io.latchkey.server.security.oidc.OidcConfig;
+import io.latchkey.server.security.oidc.OidcProvider;
+import io.latchkey.server.security.tls.ServerTls;
+import io.latchkey.server.settings.ResolvedSettings;
+import io.latchkey.server.settings.Settings;
+import io.latchkey.server.zk.ClientAuthPolicy;
+import io.latchkey.server.zk.TlsPort;
+import io.latchkey.server.zk.ZkConfig;
+import io.latchkey.zab.core.Member;
+import io.latchkey.zab.core.QuorumConfig;
+import io.latchkey.zab.core.ZabConfig;
+import io.latchkey.zab.core.Zxid;
+import io.latchkey.zab.runtime.EngineConfig;
+import io.latchkey.zab.runtime.EngineConfig.SnapshotRates;
+import io.latchkey.zab.storage.DiskConfig;
+import io.latchkey.zab.tree.WriteRule;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Derives from the configuration of a node what each of its parts needs to know. */
+final class NodeComponentFactory {
+    private static final int DISCOVERY_LIMIT_MS = 1_000;
+
+    /** Some times the length of an election and what follows it. */
+    private static final int ELECTION_GRACE_MS_MAX = 2_000;
+
+    /**
+     * Limits for small disks, such as the 256 MiB that a claim in a cluster often has: the usual limits would leave no
+     * room for data.
+     */
+    private static final int FREE_PARTS = 10;
+
+    private static final int SEGMENTS_ON_SMALL_DISK = 32;
+    private static final long SEGMENT_BYTES_MIN = 1 << 20;
+
+    private final ServerConfig config;
+    private final ResolvedSettings settings;
+    final MemoryBudget memory = MemoryBudget.ofProcess();
+
+    NodeComponentFactory(ServerConfig config) {
+        this.config = config;
+        this.settings = config.settings();
+    }
+
+    DiskConfig disk() {
+        DiskConfig usual = DiskConfig.of(config.dataDir());
+        long diskBytes = Stream.of(config.dataDir(), config.logDir())
+                .distinct()
+                .mapToLong(Volume::bytes)
+                .min()
+                .orElseThrow();
+        Long freeBytesMin = settings.find(Settings.FREE_BYTES_MIN);
+        return new DiskConfig(
+                config.dataDir(),
+                config.logDir(),
+                segmentBytes(usual, diskBytes),
+                usual.recordBytesMax(),
+                config.servers().size() > 1,
+                freeBytesMin != null ? freeBytesMin : freeBytesMin(usual, diskBytes));
+    }
+
+    static long segmentBytes(DiskConfig usual, long diskBytes) {
+        return Math.min(usual.segmentBytes(), Math.max(SEGMENT_BYTES_MIN, diskBytes / SEGMENTS_ON_SMALL_DISK));
+    }
+
+    static long freeBytesMin(DiskConfig usual, long diskBytes) {
+        return Math.min(usual.freeBytesMin(), diskBytes / FREE_PARTS);
+    }
+
+    EngineConfig engine() {
+        ZabConfig usual = ZabConfig.of(config.id(), QuorumConfig.of(members()));
+        long epochStart = settings.get(Settings.ENGINE_SHORT_EPOCHS) ? Zxid.LATE_START : usual.epochStart();
+        ZabConfig zab = new ZabConfig(
+                config.id(),
+                usual.quorum(),
+                usual.electionQuietTicks(),
+                ticks(DISCOVERY_LIMIT_MS),
+                ticks(settings.get(Settings.ENGINE_INIT_LIMIT_MS)),
+                ticks(settings.get(Settings.ENGINE_SYNC_LIMIT_MS)),
+                usual.historyKeep(),
+                Math.min(usual.diffBytesMax(), memory.history()),
+                Zxid.COUNTER_MAX - epochStart,
+                epochStart);
+        EngineConfig defaults = EngineConfig.of(zab);
+        return new EngineConfig(
+                zab,
+                tickMs(),
+                defaults.sessionBucketTicks(),
+                electionGraceMs() / tickMs(),
+                settings.get(Settings.ENGINE_PENDING_MAX),
+                Math.min(settings.get(Settings.ENGINE_PENDING_BYTES_MAX), memory.pending()),
+                settings.get(Settings.ENGINE_SNAPSHOT_TXNS),
+                Math.min(settings.get(Settings.ENGINE_SNAPSHOT_BYTES), memory.snapshot()),
+                settings.get(Settings.ENGINE_SNAPSHOTS_KEPT),
+                ticks(settings.get(Settings.ENGINE_CONTAINER_CHECK_MS)),
+                new SnapshotRates(
+                        settings.get(Settings.ENGINE_SNAPSHOT_WRITE_BYTES_PER_SECOND),
+                        settings.get(Settings.ENGINE_SNAPSHOT_SEND_BYTES_PER_SECOND)));
+    }
+
+    /** Null for a server that is alone. */
+    @Nullable
+    PeerConfig peers() {
+        PeerConfig peers = config.peers();
+        return peers == null ? null : peers.withUnsentBytesMax(Math.min(peers.unsentBytesMax(), memory.unsent()));
+    }
+
+    /** The rules that the leader applies to each write. */
+    List<WriteRule> writeRules(ClusterCapacity room, FeatureLevels features) {
+        ClusterMembers members = membership();
+        UndoRetention undoRetention = UndoRetention.whileMemoryIsFree(
+                tree -> features.supports(Feature.UNDO_RETENTION, members.of(tree)),
+                tree -> room.bytesMax(members.of(tree)));
+        return List.of(
+                new ClientPortAuthorizer(),
+                new QuotaRule(settings.get(Settings.CLIENT_ENFORCE_QUOTA)),
+                new NamespacePolicyRule(tree -> room.bytesMax(members.of(tree))),
+                new UncheckedValueRule(),
+                new RevisionRule(HistoryLimits.DEFAULT, undoRetention),
+                new ReleaseRule(ReleaseStore.KEPT),
+                new AuditWriteRule(AuditTrail.KEPT, settings.get(Settings.HTTP_AUDIT_KEEP)));
+    }
+
+    ClusterMembers membership() {
+        return new ClusterMembers(QuorumConfig.of(members()));
+    }
+
+    private List<Member> members() {
+        List<Member> members = new ArrayList<>();
+        config.servers().forEach((id, entry) -> members.add(entry.member(id)));
+        return members;
+    }
+
+    /** Rounded up, so that nobody is given up too early. */
+    private int ticks(int ms) {
+        return Math.max(2, (ms + tickMs() - 1) / tickMs());
+    }
+
+    private int tickMs() {
+        return settings.get(Settings.ENGINE_TICK_MS);
+    }
+
+    /** A client that is turned away after this time can still find another server before its session ends. */
+    private int electionGraceMs() {
+        return Math.min(ELECTION_GRACE_MS_MAX, config.clients().minSessionTimeoutMs() / 3);
+    }
+
+    /** Leases are sessions, so the same limits apply. */
+    LeaseService leases() {
+        ZkConfig clients = config.clients();
+        return new LeaseService(
+                new SessionIds(config.id()),
+                clients.minSessionTimeoutMs(),
+                clients.maxSessionTimeoutMs(),
+                config.http().limits().streamsMax());
+    }
+
+    /** Reads what HTTP needs of the data directory, which is already open, and the certificate. Blocks. */
+    HttpConfig http() throws IOException {
+        HttpConfig http = config.http();
+        boolean own = http.adminKey() == null && settings.get(Settings.HTTP_ADMIN_KEY_REQUIRED);
+        ServerTls.Config tls = config.protection().http();
+        return http.withAdminKey(own ? OwnAdminKey.in(config.dataDir()) : http.adminKey())
+                .withTls(tls == null ? null : ServerTls.load(tls));
+    }
+
+    /** Reads the certificate of the port for clients that speak TLS; null if there is none. Blocks. */
+    @Nullable
+    TlsPort clientTls() throws IOException {
+        ServerConfig.ClientPort port = config.protection().clients();
+        return port == null ? null : new TlsPort(port.address(), port.port(), ServerTls.load(port.tls()));
+    }
+
+    /** The provider by which people may sign in; null for none. */
+    @Nullable
+    OidcProvider provider() {
+        OidcConfig provider = config.protection().provider();
+        return provider == null ? null : new OidcProvider(provider);
+    }
+
+    ClientAuthPolicy signIn(PasswordChecker passwords) {
+        return new ClientAuthPolicy(
+                passwords,
+                settings.get(Settings.CLIENT_SIGN_IN_REQUIRED),
+                config.protection().sasl());
+    }
+
+    /** One line for the log, when everything is open. */
+    String summary(int clientPort, int clientTlsPort, int httpPort, int nacosPort) {
+        SortedSet<Integer> ids = new TreeSet<>(config.servers().keySet());
+        ServerConfig.ClientPort port = config.protection().clients();
+        return "server " + config.id() + " of " + ids + " is accepting clients "
+                + (config.clients().port() == null
+                        ? ""
+                        : "at " + PeerAddress.text(config.clients().address(), clientPort) + (port == null ? "" : ", "))
+                + (port == null ? "" : "over TLS at " + PeerAddress.text(port.address(), clientTlsPort))
+                + (httpPort == 0
+                        ? ", HTTP disabled"
+                        : ", HTTP API and admin UI at " + (config.protection().http() == null ? "http://" : "https://")
+                                + PeerAddress.text(config.http().address(), httpPort))
+                + (nacosPort == 0
+                        ? ""
+                        : ", Nacos clients at " + PeerAddress.text(config.http().address(), nacosPort)) + ", data in "
+                + config.dataDir();
+    }
+
+    /**
+     * The admin key of a server that was given none. The server makes the key at its first start and keeps it
+     * in its data directory, where only its own user can read it. So only somebody who could change the data anyway is
+     * an administrator.
+     */
+    static final class OwnAdminKey {
+        private static final String FILE = "admin.key";
+
+        private OwnAdminKey() {}
+
+        /** @param dataDir exists and belongs to this server */
+        static AdminKey in(Path dataDir) throws IOException {
+            Path file = dataDir.toAbsolutePath().resolve(FILE);
+            if (Files.notExists(file)) {
+                KeyFileGenerator.write(file, AdminKey.OWN_PREFIX);
+            }
+            String text = Files.readString(file).strip();
+            if (!AdminKey.isOwn(text)) {
+                throw new IOException(file
+                        + " does not contain an admin key generated by this server. Delete the file to generate a new key at"
+                        + " the next start; to use a custom key, store it in another file and set http.adminKeyFile");
+            }
+            return new AdminKey(text, file);
+        }
+    }
+
+    /** How large the disk is that a directory is on, or will be on when it is made. */
+    static final class Volume {
+        private static final Logger log = LoggerFactory.getLogger(Volume.class);
+
+        private Volume() {}
+
+        /** {@link Long#MAX_VALUE} if the file system does not tell, which is logged. */
+        static long bytes(Path dir) {
+            @Nullable File there = dir.toAbsolutePath().toFile();
+            while (there != null && !there.exists()) {
+                there = there.getParentFile();
+            }
+            long bytes = there == null ? 0 : there.getTotalSpace();
+            if (bytes > 0) {
+                return bytes;
+            }
+            log.warn(
+                    "the file system of {} does not report its size, so this server cannot switch to read-only mode"
+                            + " before the disk is full",
+                    dir);
+            return Long.MAX_VALUE;
+        }
+    }
+}

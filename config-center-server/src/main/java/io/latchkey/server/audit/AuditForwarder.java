@@ -1,0 +1,84 @@
+package io.latchkey.server.audit;
+
+import io.latchkey.server.common.WorkerPool;
+import io.latchkey.server.replica.LocalTreeView;
+import io.latchkey.zab.tree.DataTree;
+import io.latchkey.zab.tree.ZNode;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Brings the records of the trail to somebody outside, in order, as they are committed. None waits in a queue for that:
+ * what was not brought yet is in the trail, also after a restart. One event loop's own.
+ */
+public final class AuditForwarder {
+    private static final int AT_ONCE = 500;
+    private static final int RETRY_MS = 5_000;
+
+    /** Gets the records. */
+    public interface Receiver {
+        /** What it has got last. Asked at first, and again after each failure. */
+        Future<AuditPosition> position(DataTree tree);
+
+        /** Takes the next. If it fails, a part may have been taken. */
+        Future<?> take(List<AuditRecord> records);
+    }
+
+    private final Vertx vertx;
+    private final LocalTreeView view;
+    private final Receiver receiver;
+    private boolean busy;
+    private @Nullable AuditPosition position;
+    /** The trail of which the receiver has all. */
+    private @Nullable ZNode brought;
+
+    private AuditForwarder(Vertx vertx, LocalTreeView view, Receiver receiver) {
+        this.vertx = vertx;
+        this.view = view;
+        this.receiver = receiver;
+    }
+
+    /** Goes on for as long as the view shows something. On its loop. */
+    public static void send(Vertx vertx, LocalTreeView view, Receiver receiver) {
+        AuditForwarder courier = new AuditForwarder(vertx, view, receiver);
+        view.started().onSuccess(started -> {
+            view.addListener(batch -> courier.look());
+            courier.look();
+        });
+    }
+
+    private void look() {
+        DataTree tree = view.tree();
+        if (busy || (position != null && AuditTrail.node(tree) == brought)) {
+            return;
+        }
+        busy = true;
+        Future<AuditPosition> from = position == null ? receiver.position(tree) : Future.succeededFuture(position);
+        from.compose(last -> bringAfter(tree, last)).onComplete(done -> {
+            position = done.succeeded() ? done.result() : null;
+            if (done.succeeded()) {
+                busy = false;
+                look();
+            } else {
+                vertx.setTimer(RETRY_MS, timer -> {
+                    busy = false;
+                    look();
+                });
+            }
+        });
+    }
+
+    private Future<AuditPosition> bringAfter(DataTree tree, AuditPosition last) {
+        return WorkerPool.AUDIT
+                .run(vertx, () -> AuditTrail.after(tree, last, AT_ONCE))
+                .compose(records -> {
+                    if (records.isEmpty()) {
+                        brought = AuditTrail.node(tree);
+                        return Future.succeededFuture(last);
+                    }
+                    return receiver.take(records).map(taken -> AuditPosition.of(records.get(records.size() - 1)));
+                });
+    }
+}

@@ -1,0 +1,387 @@
+package io.latchkey.server.audit;
+
+import io.latchkey.server.replica.ReservedPath;
+import io.latchkey.server.security.account.AccessChange;
+import io.latchkey.server.security.authz.AccessStore;
+import io.latchkey.server.security.authz.LinkedIdentities;
+import io.latchkey.server.security.authz.OidcAccounts;
+import io.latchkey.server.security.authz.RequestAttribution;
+import io.latchkey.server.security.authz.Resource;
+import io.latchkey.zab.tree.Acl;
+import io.latchkey.zab.tree.Change;
+import io.latchkey.zab.tree.DataTree;
+import io.latchkey.zab.tree.NodeKind;
+import io.latchkey.zab.tree.Request;
+import io.latchkey.zab.tree.Txn;
+import io.latchkey.zab.tree.WriteRule;
+import io.latchkey.zab.tree.ZNode;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Records each change of configuration, users, roles, tokens and members, and each forced release, in the same
+ * transaction as the change: so there is never one without the other. It begins with the first user. Belongs to one
+ * thread.
+ */
+public final class AuditWriteRule implements WriteRule {
+    private static final String CONFIG = "/config/";
+    private static final String FORCED_RELEASES = ReservedPath.FORCED_RELEASES + "/";
+    private static final String DRAFTS = ReservedPath.DRAFTS + "/";
+    private static final String GRAY = ReservedPath.GRAY_RELEASES + "/";
+    private static final String SETTINGS = ReservedPath.NAMESPACE_SETTINGS + "/";
+
+    /** How the targets of keys begin, before their namespace. */
+    private static final String KEYS = "config:";
+
+    /** Up to so many keys of a namespace have a record each. Those of large releases would push others out. */
+    private static final int SINGLE_KEYS_MAX = 10;
+
+    /** By these people sign in; that they have changed is all that is told. */
+    private static final Set<String> SECRETS = Set.of("password", "sasl", "saslNarrow");
+    /** The record has them already, or they say nothing to people. */
+    private static final Set<String> LEFT_OUT = Set.of("v", "hash", "madeBy", "madeMs", "source", "ended");
+
+    private static final int DETAIL_MAX = 1_000;
+
+    private final AccessStore access = new AccessStore();
+    private final int newest;
+    private final Map<AuditRetentionClass, Integer> limits;
+
+    /** @param newest how many records are kept, whatever they are about */
+    public AuditWriteRule(int newest) {
+        this(newest, Map.of());
+    }
+
+    /** @param limits how many are kept of each kind, beside the newest */
+    public AuditWriteRule(int newest, Map<AuditRetentionClass, Integer> limits) {
+        this.newest = newest;
+        this.limits = Map.copyOf(limits);
+    }
+
+    @Override
+    public List<Txn> atEnd(DataTree before, Supplier<DataTree> after, List<Change> changes, Context context) {
+        Map<Place, String> deeds = deeds(before, changes);
+        if (deeds.isEmpty() || after.get().node(AccessStore.ROOT) == null) {
+            return List.of();
+        }
+        DataTree tree = after.get();
+        Records records = new Records(before, tree, RequestAttribution.of(context.caller()));
+        deeds.forEach(records::add);
+        List<JsonObject> all = records.all();
+        return all.isEmpty() ? List.of() : new AuditShelf(tree, newest, limits).with(all);
+    }
+
+    /** @param told a record that a server has sent, as {@link AuditEventRecorder} does it; null for a change */
+    private record Place(String path, boolean acl, @Nullable JsonObject told) {}
+
+    /** What has become of each place that is recorded. */
+    private static Map<Place, String> deeds(DataTree before, List<Change> changes) {
+        Map<Place, String> deeds = Map.of(); // as with most writes
+        for (Change change : changes) {
+            String path = change instanceof Change.OfNode c ? c.path() : null;
+            String action = change instanceof Change.Created
+                    ? "make"
+                    : change instanceof Change.Deleted
+                            ? "delete"
+                            : change instanceof Change.AclChanged ? "change ACL" : "change";
+            JsonObject told = change instanceof Change.DataChanged c && c.path().equals(AuditTrail.PATH)
+                    ? AuditRecord.fields(c.node().data())
+                    : null;
+            if (path != null && (told != null || what(path) != null)) {
+                deeds = deeds.isEmpty() ? new LinkedHashMap<>() : deeds;
+                add(deeds, before, new Place(path, change instanceof Change.AclChanged, told), action);
+            }
+        }
+        return deeds;
+    }
+
+    private static void add(Map<Place, String> deeds, DataTree before, Place place, String action) {
+        String earlier = deeds.get(place);
+        if (action.equals("delete") && "make".equals(earlier) && before.node(place.path()) == null) {
+            deeds.remove(place);
+        } else if (!action.equals("change") || earlier == null) {
+            deeds.put(place, action);
+        }
+    }
+
+    /** What was changed, for the record; null if changes of that path are not recorded. */
+    private static @Nullable String what(String path) {
+        if (path.startsWith(CONFIG)) {
+            return Resource.path(path).toString();
+        } else if (!path.startsWith("/latchkey/")) {
+            return null;
+        } else if (path.startsWith(AccessStore.SESSIONS + "/")) {
+            return "session";
+        } else if (path.startsWith(AccessStore.ROOT + "/")) {
+            String below = path.substring(AccessStore.ROOT.length() + 1);
+            // an account comes and goes with its user
+            return below.indexOf('/') < 0 || path.startsWith(OidcAccounts.PATH) ? null : below.replaceFirst("s/", " ");
+        } else if (path.startsWith(FORCED_RELEASES)) {
+            return "lock";
+        } else if (path.startsWith(DRAFTS)) {
+            // its author can change a draft as often as he likes; what counts is who approves it
+            return path.endsWith("/approval") ? "approval " + Resource.path(path) : null;
+        } else if (path.startsWith(GRAY)) {
+            String[] parts = path.substring(GRAY.length()).split("/", -1);
+            return parts.length == 2 ? "gray release " + parts[1] + " of config:" + parts[0] : null;
+        } else if (path.startsWith(SETTINGS)) {
+            return "settings " + Resource.path(path);
+        }
+        return path.equals(Request.StoreMembers.PATH) ? "members" : null;
+    }
+
+    /** The records of one transaction. */
+    private final class Records {
+        private final DataTree before;
+        private final DataTree after;
+        private final RequestAttribution by;
+        private final List<JsonObject> records = new ArrayList<>();
+        private final Map<KeyDeed, List<String>> keys = new LinkedHashMap<>();
+
+        private record KeyDeed(String action, String namespace) {}
+
+        Records(DataTree before, DataTree after, RequestAttribution by) {
+            this.before = before;
+            this.after = after;
+            this.by = by;
+        }
+
+        void add(Place place, String action) {
+            String path = place.path();
+            String target = what(path);
+            if (place.told() != null) {
+                put(place.told());
+            } else if (target == null || isLeftOut(path, action)) {
+                return;
+            } else if (target.startsWith(KEYS) && target.indexOf('/') > 0) {
+                int slash = target.indexOf('/');
+                keys.computeIfAbsent(
+                                new KeyDeed(action, target.substring(KEYS.length(), slash)), deed -> new ArrayList<>())
+                        .add(target.substring(slash + 1));
+            } else {
+                put(AuditRecord.tell(by, named(path, action), target, "done", detail(path)));
+            }
+        }
+
+        private String named(String path, String action) {
+            if (path.startsWith(AccessStore.SESSIONS + "/")) {
+                return action.equals("delete") ? "sign out" : "sign in";
+            } else if (path.equals(Request.StoreMembers.PATH)) {
+                return "change";
+            }
+            return action.equals("change") && hasEnded(path) ? "expire" : action;
+        }
+
+        List<JsonObject> all() {
+            keys.forEach((deed, names) -> {
+                if (names.size() <= SINGLE_KEYS_MAX) {
+                    names.forEach(name ->
+                            put(AuditRecord.tell(by, deed.action(), KEYS + deed.namespace() + "/" + name, "done", "")));
+                } else {
+                    AuditRecord.parts(names)
+                            .forEach(part -> put(AuditRecord.tell(by, deed.action(), deed.namespace(), part)));
+                }
+            });
+            return records;
+        }
+
+        private void put(JsonObject told) {
+            AuditRecord record = new AuditRecord(0, 0, 0, told);
+            AuditRetentionClass kind =
+                    AuditRetentionClass.of(record, who -> access.of(after).administers(who));
+            records.add(told.put(AuditRecord.KIND, kind.word()));
+        }
+
+        private boolean isLeftOut(String path, String action) {
+            if (path.equals(Request.StoreMembers.PATH)) {
+                return by.equals(RequestAttribution.SERVER); // the servers end a change by themselves
+            }
+            return switch (action) {
+                case "change" -> path.startsWith(AccessStore.SESSIONS + "/"); // only marks it as used
+                case "delete" -> path.startsWith(DRAFTS) || isConsequence(path);
+                default -> false;
+            };
+        }
+
+        /** Whether a sign-in ends because of what another has done to its user, for which there is a record. */
+        private boolean isConsequence(String path) {
+            String user = AccessStore.userOfSession(before, path);
+            return user != null && !user.equals(by.who()) && !by.door().equals("server");
+        }
+
+        private boolean hasEnded(String path) {
+            ZNode token = path.startsWith(AccessStore.TOKENS + "/") ? after.node(path) : null;
+            JsonObject fields = token == null ? null : AuditRecord.fields(token.data());
+            return fields != null && fields.getBoolean("ended", false);
+        }
+
+        private String detail(String path) {
+            boolean described = path.startsWith(SETTINGS)
+                    || path.startsWith(AccessStore.USERS + "/")
+                    || path.startsWith(AccessStore.ROLES + "/")
+                    || path.startsWith(LinkedIdentities.PATH + "/")
+                    || path.startsWith(AccessStore.TOKENS + "/");
+            ZNode was = before.node(path);
+            ZNode is = after.node(path);
+            return described && is != null ? difference(was == null ? null : was.data(), is.data()) : "";
+        }
+    }
+
+    /**
+     * Puts records at the end of the trail. Whatever is no longer among the newest goes, unless its kind is kept for
+     * longer: then it stays where it is, and its number goes into the queue of its kind, which tells later which record
+     * is the oldest. One transaction's own.
+     */
+    private static final class AuditShelf {
+        private static final List<Acl> ACL = AccessChange.SERVER_ONLY;
+        /** More than one goes when a limit was lowered. */
+        private static final int DROPPED_AT_ONCE = 10;
+
+        private final DataTree tree;
+        private final int newest;
+        private final Map<AuditRetentionClass, Integer> limits;
+        private final Map<AuditRetentionClass, Queue> queues = new EnumMap<>(AuditRetentionClass.class);
+        private final List<Txn> txns = new ArrayList<>();
+
+        /**
+         * @param tree as it is before the records
+         * @param newest how many are kept whatever they are about
+         * @param limits how many others are kept of each kind
+         */
+        AuditShelf(DataTree tree, int newest, Map<AuditRetentionClass, Integer> limits) {
+            this.tree = tree;
+            this.newest = newest;
+            this.limits = limits;
+        }
+
+        /** What adds these records, the oldest first. */
+        List<Txn> with(List<JsonObject> records) {
+            ZNode trail = AuditTrail.node(tree);
+            if (trail == null) {
+                create(AuditTrail.PATH, null);
+            }
+            long number = trail == null ? 0 : trail.createCount();
+            for (JsonObject record : records) {
+                create(AuditTrail.path(number), record.toBuffer().getBytes());
+                retire(trail, number - newest);
+                number++;
+            }
+            return List.copyOf(txns);
+        }
+
+        private void retire(@Nullable ZNode trail, long number) {
+            ZNode node = trail == null ? null : trail.child(Long.toString(number));
+            if (node == null) {
+                return;
+            }
+            JsonObject told = AuditRecord.fields(node.data());
+            AuditRetentionClass kind = new AuditRecord(0, 0, number, told == null ? new JsonObject() : told).kind();
+            queues.computeIfAbsent(kind, Queue::new).add(number);
+        }
+
+        private void create(String path, byte @Nullable [] data) {
+            txns.add(new Txn.Create(path, data, ACL, NodeKind.PERSISTENT, 0));
+        }
+
+        /** Numbers of the records of one kind that are kept though they are old. Its nodes stand without a gap. */
+        private final class Queue {
+            private final String path;
+            private final int limit;
+            private final @Nullable ZNode node;
+            private long first;
+            private long next;
+
+            Queue(AuditRetentionClass kind) {
+                path = AuditTrail.OLDER + "/" + kind.word();
+                limit = limits.getOrDefault(kind, 0);
+                node = tree.node(AuditTrail.OLDER) == null ? null : tree.node(path);
+                next = node == null ? 0 : node.createCount();
+                first = node == null ? 0 : next - node.childCount();
+            }
+
+            void add(long number) {
+                if (limit == 0) {
+                    txns.add(new Txn.Delete(AuditTrail.path(number)));
+                } else {
+                    createFolders();
+                    create(path + "/" + next++, Long.toString(number).getBytes(StandardCharsets.US_ASCII));
+                }
+                for (int i = 0; i < DROPPED_AT_ONCE && next - first > limit; i++) {
+                    drop(first++);
+                }
+            }
+
+            private void createFolders() {
+                if (node == null && next == 0) {
+                    if (tree.node(AuditTrail.OLDER) == null
+                            && queues.values().stream().allMatch(queue -> queue.next == 0)) {
+                        create(AuditTrail.OLDER, null);
+                    }
+                    create(path, null);
+                }
+            }
+
+            private void drop(long place) {
+                ZNode entry = node == null ? null : node.child(Long.toString(place));
+                byte[] number = entry == null ? null : entry.data();
+                if (number == null) {
+                    return; // only just added: it goes with one of the next records
+                }
+                String record = AuditTrail.BELOW + new String(number, StandardCharsets.US_ASCII);
+                if (tree.node(record) != null) { // a leader of an earlier release deletes all that are old
+                    txns.add(new Txn.Delete(record));
+                }
+                txns.add(new Txn.Delete(path + "/" + place));
+            }
+        }
+    }
+
+    /**
+     * What somebody has changed of a user, a role, a token or the settings of a namespace, as {@code roles viewer ->
+     * admin, new password}. Never a secret.
+     */
+    private static String difference(byte @Nullable [] before, byte @Nullable [] after) {
+        JsonObject was = Objects.requireNonNullElseGet(AuditRecord.fields(before), JsonObject::new);
+        JsonObject is = Objects.requireNonNullElseGet(AuditRecord.fields(after), JsonObject::new);
+        Set<String> names = new LinkedHashSet<>(was.fieldNames());
+        names.addAll(is.fieldNames());
+        Set<String> told = new LinkedHashSet<>();
+        for (String name : names) {
+            String from = text(was.getValue(name));
+            String to = text(is.getValue(name));
+            if (!from.equals(to) && !LEFT_OUT.contains(name)) {
+                told.add(
+                        SECRETS.contains(name)
+                                ? "new password"
+                                : name + " " + (before == null ? to : shown(from) + " -> " + shown(to)));
+            }
+        }
+        String all = String.join(", ", told);
+        return all.length() <= DETAIL_MAX ? all : all.substring(0, DETAIL_MAX) + "...";
+    }
+
+    /** Empty for what is as if it were not there. */
+    private static String text(@Nullable Object value) {
+        if (value instanceof JsonArray list) {
+            return list.stream().map(String::valueOf).collect(Collectors.joining(" and "));
+        }
+        String text = Objects.toString(value, "");
+        return text.equals("false") || text.equals("0") ? "" : text;
+    }
+
+    private static String shown(String text) {
+        return text.isEmpty() ? "none" : text;
+    }
+}

@@ -1,0 +1,42 @@
+package io.latchkey.server.audit;
+
+import io.latchkey.server.config.ConfigTree;
+import io.latchkey.server.config.ConfigWrite;
+import io.latchkey.server.config.NamespaceSettings;
+import io.latchkey.server.config.Release;
+import io.latchkey.server.config.ReleaseMetadata;
+import io.latchkey.server.security.authz.RequestAttribution;
+import io.latchkey.server.security.authz.Resource;
+import io.latchkey.zab.tree.Request;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * A change that is made although the namespace asks for a review. The release tells it, and so does the audit trail.
+ *
+ * @param by who does it; must be allowed to administer the namespace
+ */
+public record ReviewBypassWrite(ConfigWrite write, String namespace, RequestAttribution by, String comment)
+        implements ConfigWrite {
+    @Override
+    public boolean isLong() {
+        return write.isLong();
+    }
+
+    @Override
+    public Plan plan(ConfigTree center) {
+        Plan plan = write.plan(center);
+        if (plan.requests().isEmpty() || NamespaceSettings.reviewedFor(center.tree(), namespace) == null) {
+            return plan;
+        }
+        Request record = AuditEventRecorder.request(
+                center.tree(),
+                by,
+                "override review",
+                Resource.namespace(namespace).toString(),
+                "done: " + comment);
+        ReleaseMetadata mark = Objects.requireNonNullElse(plan.mark(), ReleaseMetadata.NONE);
+        ReleaseMetadata overrides = new ReleaseMetadata(Release.Kind.OVERRIDE, mark.restores(), mark.latest(), true);
+        return new Plan(plan.requests(), overrides, plan.beside()).and(record == null ? List.of() : List.of(record));
+    }
+}

@@ -1,0 +1,122 @@
+package io.latchkey.server.backup;
+
+import io.latchkey.zab.codec.FormatException;
+import io.latchkey.zab.codec.TreeFormat;
+import io.latchkey.zab.codec.TxnFormat;
+import io.latchkey.zab.core.Proposal;
+import io.latchkey.zab.core.Zxid;
+import io.latchkey.zab.storage.DataFiles;
+import io.latchkey.zab.storage.JournalReport;
+import io.latchkey.zab.storage.RecordVisitor;
+import io.latchkey.zab.storage.SnapshotReport;
+import io.latchkey.zab.tree.DataTree;
+import io.latchkey.zab.tree.InconsistentStateException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The data of one server as it was found, in memory.
+ *
+ * @param directory as it was named
+ * @param user the process that uses the directory now, null if none does
+ */
+public record OfflineServerData(
+        Path directory,
+        DataFiles files,
+        JournalReport journal,
+        List<SnapshotReport> snapshots,
+        @Nullable String user) {
+    /** The default of data.dir. */
+    private static final String USUAL_NAME = "data";
+
+    /**
+     * @param logDir where the journal is; null if in {@code directory}
+     * @throws IOException if nothing is there, or the system fails
+     */
+    public static OfflineServerData read(Path directory, @Nullable Path logDir) throws IOException {
+        return read(directory, logDir, (position, step) -> {});
+    }
+
+    /** The same; {@code visitor} also gets every record of the journal. */
+    public static OfflineServerData read(Path directory, @Nullable Path logDir, RecordVisitor visitor)
+            throws IOException {
+        DataFiles files = files(directory, logDir == null ? directory : logDir);
+        return new OfflineServerData(directory, files, files.journal(visitor), files.snapshots(), files.user());
+    }
+
+    private static DataFiles files(Path directory, Path logDir) throws IOException {
+        try {
+            return DataFiles.of(directory, logDir);
+        } catch (NoSuchFileException e) {
+            Path within = directory.resolve(USUAL_NAME);
+            throw Files.isDirectory(within.resolve("snapshots"))
+                    ? new IOException(directory + " is not a data directory; use " + within, e)
+                    : e;
+        }
+    }
+
+    /** The accepted proposal with that zxid, null if the history does not have it. */
+    @Nullable
+    Proposal proposal(long zxid) {
+        for (Proposal proposal : journal.log()) {
+            if (proposal.zxid() == zxid) {
+                return proposal;
+            }
+        }
+        return null;
+    }
+
+    /** The tree of a snapshot. */
+    DataTree tree(SnapshotReport snapshot) throws IOException {
+        return files.read(snapshot, TreeFormat::read);
+    }
+
+    /**
+     * The tree that the server would start with.
+     *
+     * @param progress is told how far the work is
+     * @throws IOException saying what is wrong and what to do
+     */
+    public DataTree last(ProgressListener progress) throws IOException {
+        if (user != null) {
+            throw new IOException(
+                    directory + " is in use by process " + user
+                            + "; stop that server first. Other servers can keep running, but their later writes are not included");
+        }
+        String problem = files.problem();
+        if (problem != null) {
+            throw new IOException(problem + ". Use the data directory of another server");
+        }
+        DataTree tree = newest(progress);
+        try {
+            for (Proposal proposal : journal.log()) {
+                if (proposal.zxid() > tree.zxid()) {
+                    tree = tree.apply(proposal.zxid(), TxnFormat.decode(proposal.txn()))
+                            .tree();
+                }
+            }
+        } catch (InconsistentStateException | FormatException e) {
+            throw new IOException("the snapshot and the journal are inconsistent: " + e.getMessage()
+                    + ". Run 'latchkey inspect verify' for details, and use the data directory of another server");
+        }
+        return tree;
+    }
+
+    private DataTree newest(ProgressListener progress) throws IOException {
+        for (int i = snapshots.size() - 1; i >= 0; i--) {
+            SnapshotReport snapshot = snapshots.get(i);
+            if (snapshot.problem() == null && snapshot.zxid() >= journal.floor()) {
+                progress.tell("reading " + snapshot.file());
+                return tree(snapshot);
+            }
+        }
+        if (journal.floor() != Zxid.NONE) {
+            throw new IOException(directory + " contains no valid snapshot; use the data directory of another server");
+        }
+        return DataTree.empty();
+    }
+}

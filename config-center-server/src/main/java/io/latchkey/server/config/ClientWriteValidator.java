@@ -1,0 +1,147 @@
+package io.latchkey.server.config;
+
+import io.latchkey.protocol.ErrorCode;
+import io.latchkey.server.common.RateLimitedLogger;
+import io.latchkey.server.config.FormatSettings.CheckLevel;
+import io.latchkey.server.security.authz.RequestMetadata;
+import io.latchkey.zab.tree.DataTree;
+import io.latchkey.zab.tree.Request;
+import io.latchkey.zab.tree.Txn;
+import io.latchkey.zab.tree.WriteRule;
+import io.latchkey.zab.tree.ZNode;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Validates values written through the client port, in namespaces that require it. The receiving server validates them
+ * before it forwards the request, and records that in the {@link RequestMetadata}.
+ */
+public final class ClientWriteValidator {
+    /** What the leader puts behind the name, as far as the format of a key can depend on it. */
+    private static final String ANY_NUMBER = "0000000000";
+
+    private ClientWriteValidator() {}
+
+    /** Whether this request has values to look at. */
+    public static boolean concerns(DataTree tree, Request request) {
+        if (request instanceof Request.Multi multi) {
+            return multi.ops().stream().anyMatch(op -> concerns(tree, op));
+        }
+        ConfigKey key = value(request) == null ? null : key(request);
+        return key != null && concerns(tree, key);
+    }
+
+    static boolean concerns(DataTree tree, ConfigKey key) {
+        FormatSettings settings = FormatSettings.withoutSchemas(tree, key.namespace());
+        return settings.check() == CheckLevel.EVERYWHERE
+                && (settings.format(key.key()) != ValueFormat.ANY || FormatSettings.hasSchemas(tree, key.namespace()));
+    }
+
+    /** Validates the values of a request in the background. The result is null if all of them are valid. */
+    public static Future<@Nullable String> validate(Vertx vertx, DataTree tree, Request request) {
+        Callable<@Nullable String> validation = () -> fault(tree, request, new SchemaValidator(), new HashMap<>());
+        String namespace = namespaceWithSchemas(tree, request);
+        return namespace == null
+                ? vertx.executeBlocking(validation, false)
+                : ValidationQueue.of(vertx).run(vertx, namespace, validation);
+    }
+
+    private static @Nullable String namespaceWithSchemas(DataTree tree, Request request) {
+        List<Request> ops = request instanceof Request.Multi multi ? multi.ops() : List.of(request);
+        for (Request op : ops) {
+            ConfigKey key = key(op);
+            if (key != null && FormatSettings.hasSchemas(tree, key.namespace())) {
+                return key.namespace();
+            }
+        }
+        return null;
+    }
+
+    private static @Nullable String fault(
+            DataTree tree, Request request, SchemaValidator schemas, Map<String, FormatSettings> settings) {
+        if (request instanceof Request.Multi multi) {
+            for (Request op : multi.ops()) {
+                String fault = fault(tree, op, schemas, settings);
+                if (fault != null) {
+                    return fault;
+                }
+            }
+            return null;
+        }
+        byte[] value = value(request);
+        ConfigKey key = value == null ? null : key(request);
+        if (value == null || key == null || !concerns(tree, key)) {
+            return null;
+        }
+        ZNode node = tree.node(key.path());
+        if (node != null && Arrays.equals(node.data(), value)) {
+            return null; // stored already: it keeps nobody from changing others beside it
+        }
+        ValidationIssue finding = ValidatedWrite.finding(
+                settings.computeIfAbsent(key.namespace(), name -> FormatSettings.of(tree, name)),
+                key.key(),
+                value,
+                schemas);
+        // the parser's own words may name parts of the value, and this goes into the log
+        return finding == null
+                ? null
+                : key.namespace() + "/" + key.key() + " does not match its declared format "
+                        + finding.format().title() + ": " + finding.fault().place();
+    }
+
+    static byte @Nullable [] value(Request request) {
+        return request instanceof Request.Create create
+                ? create.data()
+                : request instanceof Request.SetData set ? set.data() : null;
+    }
+
+    static @Nullable ConfigKey key(Request request) {
+        if (request instanceof Request.SetData set) {
+            return ConfigKey.at(set.path());
+        }
+        ConfigKey key = request instanceof Request.Create create ? ConfigKey.at(create.path()) : null;
+        return key != null
+                        && request instanceof Request.Create create
+                        && create.mode().sequential()
+                ? new ConfigKey(key.namespace(), key.key() + ANY_NUMBER)
+                : key;
+    }
+
+    /**
+     * Refuses values of ZooKeeper's clients that no server has looked at, where the namespace wants that. This thread
+     * can't look itself: a document of 1 MB can keep a parser busy for seconds, and it decides for the whole cluster.
+     * So only clients of servers that lag, or are of an earlier release, are refused here.
+     */
+    public static final class UncheckedValueRule implements WriteRule {
+        private final RateLimitedLogger log = new RateLimitedLogger(UncheckedValueRule.class);
+
+        @Override
+        public @Nullable ErrorCode refuses(DataTree before, Txn op, Context context) {
+            if (context.caller().trusted()) {
+                return null; // The HTTP API validates its own writes.
+            }
+            boolean value = op instanceof Txn.Create create ? create.data() != null : op instanceof Txn.SetData;
+            String path =
+                    op instanceof Txn.Create create ? create.path() : op instanceof Txn.SetData set ? set.path() : "";
+            ConfigKey key = value ? ConfigKey.at(path) : null;
+            if (key == null
+                    || !ClientWriteValidator.concerns(before, key)
+                    || RequestMetadata.of(context.caller()).validated()) {
+                return null;
+            }
+            log.warn(
+                    "format",
+                    "rejected a write to " + key.namespace() + "/" + key.key()
+                            + " because the client's server did not validate the value; that server is lagging or runs an earlier"
+                            + " version, and the client can retry");
+            return ErrorCode.NO_AUTH;
+        }
+    }
+}

@@ -1,0 +1,136 @@
+package io.latchkey.server.config;
+
+import io.latchkey.server.replica.ReservedPath;
+import io.latchkey.zab.tree.DataTree;
+import io.latchkey.zab.tree.ZNode;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The drafts of a namespace as a tree has them, and how they are stored: a line of JSON, then, unless the key is to be
+ * deleted, a line feed and the value. An approval is a child, and names the transaction that wrote what it approves: so
+ * a change of the draft ends it. Any thread.
+ */
+public record DraftStore(DataTree tree, String namespace) {
+    /** Below it, the drafts of each namespace; written by the server alone. */
+    static final String ROOT = ReservedPath.DRAFTS;
+
+    private static final String APPROVAL = "/approval";
+    /** All that servers of earlier releases know of an approval. One is enough for them. */
+    private static final String LAST = "by";
+
+    private static final String ALL = "all";
+    private static final int FORMAT = 1;
+
+    String path() {
+        return ROOT + "/" + namespace;
+    }
+
+    static String path(ConfigKey key) {
+        String history = key.historyPath();
+        return ROOT + history.substring(ConfigKey.HISTORY.length());
+    }
+
+    static String approvalPath(ConfigKey key) {
+        return path(key) + APPROVAL;
+    }
+
+    /** Null if there is none. */
+    public @Nullable Draft get(ConfigKey key) {
+        ZNode node = tree.node(path(key));
+        return node == null ? null : draft(node);
+    }
+
+    /** Sorted by their keys. */
+    public List<Draft> all() {
+        return nodes().map(this::draft)
+                .filter(Objects::nonNull)
+                .sorted(Comparator.comparing(draft -> draft.key().key()))
+                .toList();
+    }
+
+    private Stream<ZNode> nodes() {
+        return ConfigTree.children(tree.node(path()));
+    }
+
+    /** Bytes of all drafts but that of one key. */
+    long bytesBeside(ConfigKey key) {
+        ZNode own = tree.node(path(key));
+        return nodes().mapToLong(ZNode::dataLength).sum() - (own == null ? 0 : own.dataLength());
+    }
+
+    public int count() {
+        ZNode folder = tree.node(path());
+        return folder == null ? 0 : folder.childCount();
+    }
+
+    private @Nullable Draft draft(ZNode node) {
+        byte[] data = node.data();
+        if (data == null) {
+            return null;
+        }
+        JsonObject head = JsonHeaderCodec.head(data);
+        if (head.getInteger("v", 0) != FORMAT) {
+            return null;
+        }
+        return new Draft(
+                new ConfigKey(namespace, head.getString("key", "")),
+                JsonHeaderCodec.value(data),
+                head.getInteger("base", 0),
+                head.getString("author", ""),
+                head.getString("person", ""),
+                head.getString("comment", ""),
+                head.getString("first", ""),
+                node.mtime(),
+                node.version() + 1,
+                node.mzxid(),
+                approvers(node));
+    }
+
+    private static List<String> approvers(ZNode draft) {
+        ZNode approval = draft.child(APPROVAL.substring(1));
+        byte[] data = approval == null ? null : approval.data();
+        JsonObject json = data == null ? new JsonObject() : new JsonObject(Buffer.buffer(data));
+        if (!json.getString("draft", "").equals(Long.toString(draft.mzxid()))) {
+            return List.of();
+        }
+        return json.getJsonArray(ALL, new JsonArray().add(json.getString(LAST, ""))).stream()
+                .map(String::valueOf)
+                .filter(name -> !name.isEmpty())
+                .toList();
+    }
+
+    static byte[] encode(Draft draft) {
+        byte[] value = draft.value();
+        JsonObject head = new JsonObject()
+                .put("v", FORMAT)
+                .put("key", draft.key().key())
+                .put("kind", value == null ? "DELETE" : "PUT")
+                .put("base", draft.base())
+                .put("author", draft.author())
+                .put("person", draft.person())
+                .put("comment", draft.comment());
+        if (!draft.first().isEmpty()) {
+            head.put("first", draft.first());
+        }
+        return JsonHeaderCodec.encode(head, value);
+    }
+
+    /** @param isEnough whether no one else has to approve */
+    static byte[] approval(Draft draft, boolean isEnough) {
+        List<String> all = draft.approvers();
+        return new JsonObject()
+                .put("v", FORMAT)
+                .put(LAST, isEnough ? all.get(all.size() - 1) : "")
+                .put(ALL, new JsonArray(all))
+                .put("draft", Long.toString(draft.id()))
+                .toBuffer()
+                .getBytes();
+    }
+}

@@ -1,0 +1,44 @@
+package io.latchkey.server.config;
+
+import io.latchkey.server.config.ConfigWriteException.Why;
+import io.latchkey.zab.tree.Request;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Sets what the keys of a namespace hold.
+ *
+ * @param seen the version of the formats that these replace, as {@link ConfigTree#changes} counts; -1 for any
+ */
+public record FormatSettingsWrite(String namespace, FormatSettings settings, int seen) implements ConfigWrite {
+    /** Of all formats and schemas of a namespace. */
+    private static final int BYTES_MAX = 300_000;
+
+    static final int KEYS_MAX = 200;
+
+    @Override
+    public Plan plan(ConfigTree center) {
+        center.requireNamespace(namespace);
+        return new Plan(requests(center));
+    }
+
+    /** The same where the namespace is yet to be made, by others of the same transaction. */
+    List<Request> requests(ConfigTree center) {
+        byte[] data = settings.encode();
+        if (data.length > BYTES_MAX || settings.count() > KEYS_MAX) {
+            throw new ConfigWriteException(
+                    Why.TOO_LARGE,
+                    "a namespace must not have more than " + KEYS_MAX + " format declarations or " + BYTES_MAX
+                            + " bytes of schemas; use wildcards such as teams/*");
+        }
+        String path = FormatSettings.path(namespace);
+        center.requireSeen(path, seen, "the formats of namespace '" + namespace + "'");
+        if (center.tree().node(path) != null) {
+            return List.of(new Request.SetData(path, data, center.changes(path) - 1));
+        }
+        List<Request> ops =
+                new ArrayList<>(center.ownFolders(NamespaceSettings.ROOT, NamespaceSettings.path(namespace)));
+        ops.add(ConfigTree.ownNode(path, data));
+        return ops;
+    }
+}

@@ -1,0 +1,180 @@
+package io.latchkey.server.config;
+
+import io.latchkey.server.common.WallClock;
+import io.latchkey.server.replica.LocalTreeView;
+import io.latchkey.zab.runtime.ZabServer;
+import io.latchkey.zab.tree.DataTree;
+import io.latchkey.zab.tree.Request;
+import io.latchkey.zab.tree.Result;
+import io.latchkey.zab.tree.Submission;
+import io.latchkey.zab.tree.ZNode;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Has revisions and releases go when they are too old for their namespace, also where nothing new comes. The leader
+ * decides what that is, and deletes it with a transaction: so all servers agree, whatever their clocks say. Loop only.
+ */
+public final class HistoryPruner {
+    private static final Logger log = LoggerFactory.getLogger(HistoryPruner.class);
+    private static final long LOOK_MS = TimeUnit.MINUTES.toMillis(2);
+    /** In one transaction. */
+    private static final int DELETED_MAX = 1_000;
+
+    private static final long STEP_MS_MAX = TimeUnit.MINUTES.toMillis(1);
+    private static final long DOUBTED_NANOS = TimeUnit.DAYS.toNanos(1);
+
+    private final LocalTreeView view;
+    private final Context loop;
+    private final LongSupplier wallMs;
+    private final LongSupplier nanos;
+    /** The time of day minus the time of the clock that never jumps. */
+    private long offsetMs;
+    /** Since the time of day has jumped, which may be a mistake, and what is deleted does not come back. */
+    private boolean doubts;
+
+    private long doubtsSinceNanos;
+    private boolean deleting;
+
+    /**
+     * Deletes nothing until {@link #look} is called.
+     *
+     * @param wallMs time of day, in ms since 1970
+     * @param nanos as {@link System#nanoTime}
+     */
+    public HistoryPruner(LocalTreeView view, Context loop, LongSupplier wallMs, LongSupplier nanos) {
+        this.view = view;
+        this.loop = loop;
+        this.wallMs = wallMs;
+        this.nanos = nanos;
+        offsetMs = offsetNowMs();
+    }
+
+    /** Calls {@link #look} every few minutes on this loop, as long as Vert.x runs. */
+    public static void remove(Vertx vertx, Context loop, ZabServer engine) {
+        LocalTreeView view = LocalTreeView.attach(loop, engine);
+        view.setEager(false);
+        HistoryPruner old = new HistoryPruner(view, loop, WallClock::nowMs, System::nanoTime);
+        vertx.setPeriodic(LOOK_MS, timer -> old.look());
+    }
+
+    private long offsetNowMs() {
+        return wallMs.getAsLong() - TimeUnit.NANOSECONDS.toMillis(nanos.getAsLong());
+    }
+
+    /** For a day after a jump the clock may be wrong. */
+    private boolean isClockTrusted() {
+        long offsetNowMs = offsetNowMs();
+        if (Math.abs(offsetNowMs - offsetMs) > STEP_MS_MAX) {
+            doubts = true;
+            doubtsSinceNanos = nanos.getAsLong();
+            log.warn(
+                    "the system clock jumped by {} s; age-based history cleanup is suspended for one day",
+                    TimeUnit.MILLISECONDS.toSeconds(offsetNowMs - offsetMs));
+        }
+        offsetMs = offsetNowMs;
+        doubts = doubts && nanos.getAsLong() - doubtsSinceNanos < DOUBTED_NANOS;
+        return !doubts;
+    }
+
+    /** Deletes everything that is too old, if this server leads. */
+    public Future<?> look() {
+        boolean trusted = isClockTrusted();
+        view.catchUp();
+        if (deleting || !trusted || !view.state().serving() || !view.state().leading()) {
+            return Future.succeededFuture();
+        }
+        deleting = true;
+        return deleteSome(wallMs.getAsLong()).onComplete(done -> {
+            deleting = false;
+            if (done.failed()) {
+                log.warn(
+                        "cannot delete expired history; will retry: {}",
+                        done.cause().toString());
+            }
+        });
+    }
+
+    /** Looks elsewhere, since a namespace may have very many keys. */
+    private Future<?> deleteSome(long nowMs) {
+        DataTree tree = view.tree();
+        return loop.executeBlocking(() -> AgeLimits.due(tree, nowMs, DELETED_MAX), false)
+                .compose(requests -> requests.isEmpty() ? Future.succeededFuture() : delete(requests, nowMs));
+    }
+
+    private Future<?> delete(List<Request> requests, long nowMs) {
+        return view.submit(Submission.ofServer(new Request.Multi(requests))).compose(done -> {
+            // it fails if somebody publishes meanwhile, which makes the same go; the next look finds the rest
+            boolean goesOn = requests.size() == DELETED_MAX && !(done.result() instanceof Result.Failed);
+            return goesOn ? deleteSome(nowMs) : Future.succeededFuture();
+        });
+    }
+
+    /**
+     * What namespaces keep for so many days only, or so many of. Any thread.
+     *
+     * @param most how many requests there may be
+     */
+    record AgeLimits(DataTree tree, long nowMs, int most, List<Request> requests) {
+        /**
+         * Deletes what is too old by now, or too much since the settings have changed. It begins with the oldest, so
+         * that no gap is left. The newest revision of a key and the newest release stay.
+         *
+         * @param most how many requests there may be; call again if there are as many
+         */
+        static List<Request> due(DataTree tree, long nowMs, int most) {
+            AgeLimits limits = new AgeLimits(tree, nowMs, most, new ArrayList<>());
+            ZNode root = tree.node(NamespaceSettings.ROOT);
+            for (String namespace : root == null ? List.<String>of() : root.childNames()) {
+                NamespaceSettings settings = NamespaceSettings.of(tree, namespace);
+                if (settings.releaseDays() > 0) {
+                    limits.removeReleases(namespace, nowMs - TimeUnit.DAYS.toMillis(settings.releaseDays()));
+                }
+                ZNode histories = tree.node(ConfigKey.historyPath(namespace));
+                if (histories != null && (settings.revisionDays() > 0 || settings.revisions() > 0)) {
+                    for (String name : histories.childNames()) {
+                        limits.removeRevisions(
+                                ConfigKey.historyPath(namespace) + "/" + name, histories.child(name), settings);
+                    }
+                }
+            }
+            return limits.requests;
+        }
+
+        private void removeReleases(String namespace, long fromMs) {
+            ReleaseStore releases = ReleaseStore.of(tree, namespace);
+            for (int number = releases.oldest(); number < releases.newest() && requests.size() < most; number++) {
+                String path = ReleaseStore.path(namespace) + "/" + number;
+                ZNode release = tree.node(path);
+                if (release == null || release.ctime() >= fromMs) {
+                    return;
+                }
+                requests.add(new Request.Delete(path, Request.ANY_VERSION));
+            }
+        }
+
+        /** Those that the namespace does not keep any longer, though nothing new has come that would push them out. */
+        private void removeRevisions(String path, @Nullable ZNode history, NamespaceSettings settings) {
+            int newest = history == null ? 0 : HistoryUpdate.versionOf(history);
+            int version = history == null ? 0 : HistoryUpdate.oldest(newest, history.childCount());
+            long ageMs = TimeUnit.DAYS.toMillis(settings.revisionDays());
+            for (; history != null && version < newest && requests.size() < most; version++) {
+                ZNode next = history.child(Integer.toString(version + 1));
+                boolean tooMany = settings.revisions() > 0 && newest - version >= settings.revisions();
+                boolean tooOld = ageMs > 0 && next != null && nowMs - next.ctime() > ageMs;
+                if (!tooMany && !tooOld) {
+                    return;
+                }
+                requests.add(new Request.Delete(path + "/" + version, Request.ANY_VERSION));
+            }
+        }
+    }
+}

@@ -1,0 +1,168 @@
+package io.latchkey.server.config;
+
+import io.latchkey.protocol.HistoryKeyEncoder;
+import io.latchkey.server.replica.ReservedPath;
+import io.latchkey.zab.tree.Acl;
+import io.latchkey.zab.tree.DataTree;
+import io.latchkey.zab.tree.NodeKind;
+import io.latchkey.zab.tree.Txn;
+import io.latchkey.zab.tree.ZNode;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What one more revision does to the history of a key.
+ *
+ * <p>The newest revision, without its value, is the data of the key's history node, so it is found without a search.
+ * Each revision sets that data once, so the version of a key is the znode version of its history node plus 1: whoever
+ * checks one of them checks both. The kept revisions are the newest ones, without a gap, so their number tells the
+ * oldest.
+ *
+ * <p>The history of deleted keys is kept for a while, and removed in the order of their deletion. For that, there is an
+ * entry for each deletion below {@code /latchkey/deleted/NAMESPACE}, with rising numbers. An entry counts only if the
+ * key was not made again since.
+ */
+final class HistoryUpdate {
+    /** Below it, the deleted keys of each namespace in the order of their deletion. */
+    static final String DELETED = ReservedPath.DELETED_KEYS;
+
+    private final DataTree before;
+    private final ConfigKey key;
+    private final HistoryLimits limits;
+    private final String path;
+    private final @Nullable ZNode history;
+    final int nextVersion;
+    private final List<Txn> txns = new ArrayList<>(4);
+
+    HistoryUpdate(DataTree before, ConfigKey key, HistoryLimits limits) {
+        this.before = before;
+        this.key = key;
+        this.limits = limits;
+        path = key.historyPath();
+        history = before.node(path);
+        nextVersion = history == null ? 1 : versionOf(history) + 1;
+    }
+
+    /** The version of the key whose history node this is. */
+    static int versionOf(ZNode history) {
+        return history.stat().version() + 1;
+    }
+
+    /** The oldest version that is kept, if {@code kept} versions are kept and the last one is {@code newest}. */
+    static int oldest(int newest, int kept) {
+        return newest - kept + 1;
+    }
+
+    List<Txn> txns() {
+        return List.copyOf(txns);
+    }
+
+    /**
+     * @param value null if it is gone
+     * @param acl of the node that holds or held it
+     */
+    void add(Revision revision, byte @Nullable [] value, List<Acl> acl) {
+        byte[] whole = revision.encode(value);
+        byte[] head = value == null ? whole : revision.encode(null);
+        if (history == null) {
+            ensure(ConfigKey.historyPath(key.namespace()));
+            create(path, head, ConfigTree.readers(acl));
+            keepUnrecorded();
+        } else {
+            txns.add(new Txn.SetData(path, head, history.stat().version() + 1));
+            dropOldest(history, whole.length, revision.timeMs());
+        }
+        create(key.revisionPath(revision.version()), whole, ConfigTree.readers(acl));
+    }
+
+    /** Keeps the value from before the first revision, if there was one, as version 0. */
+    private void keepUnrecorded() {
+        ZNode node = before.node(key.path());
+        if (node != null && node.data() != null) {
+            byte[] whole = ConfigTree.unrecorded(node).encode(node.data());
+            create(key.revisionPath(0), whole, ConfigTree.readers(node.acl()));
+        }
+    }
+
+    private void dropOldest(ZNode history, long newBytes, long nowMs) {
+        int newest = versionOf(history);
+        int oldest = oldest(newest, history.childCount());
+        long bytes = newBytes;
+        int keepFrom = newest + 1;
+        long nextMs = nowMs; // when the revision behind came
+        while (keepFrom > oldest && nextVersion - keepFrom + 1 < limits.revisions()) {
+            ZNode older = history.child(Integer.toString(keepFrom - 1));
+            bytes += older == null ? 0 : older.stat().dataLength();
+            if (bytes > limits.bytes() || (limits.ageMs() > 0 && nowMs - nextMs > limits.ageMs())) {
+                break;
+            }
+            nextMs = older == null ? nextMs : older.ctime();
+            keepFrom--;
+        }
+        for (int version = oldest; version < keepFrom; version++) {
+            txns.add(new Txn.Delete(key.revisionPath(version)));
+        }
+    }
+
+    /** Adds an entry for a deleted key. Above the limit, evicts the oldest entry and the history of its key. */
+    void recordDeletion(UndoRetention retention) {
+        String line = deletedPath(key.namespace());
+        ensure(DELETED);
+        ensure(line);
+        ZNode node = before.node(line);
+        long place = node == null ? 0 : node.createCount();
+        byte[] entry = (nextVersion + " " + HistoryKeyEncoder.of(key.key())).getBytes(StandardCharsets.UTF_8);
+        create(line + "/" + place, entry, ConfigTree.WORLD_READS);
+        if (node != null && node.childCount() >= limits.deletedKeys() && !isNeededForUndo(node, retention)) {
+            forgetFirst(line, node);
+        }
+    }
+
+    /** Whether the oldest entry belongs to a release that can still be undone. */
+    private boolean isNeededForUndo(ZNode entries, UndoRetention retention) {
+        ZNode oldest = entries.child(Long.toString(entries.createCount() - entries.childCount()));
+        return oldest != null
+                && oldest.czxid() >= ReleaseStore.of(before, key.namespace()).oldestZxid()
+                && retention.allowsMore(before, key.namespace());
+    }
+
+    static String deletedPath(String namespace) {
+        return DELETED + "/" + namespace;
+    }
+
+    private void forgetFirst(String line, ZNode node) {
+        String first = Long.toString(node.createCount() - node.childCount());
+        ZNode entry = node.child(first);
+        txns.add(new Txn.Delete(line + "/" + first));
+        if (entry == null || entry.data() == null) {
+            return;
+        }
+        String text = new String(entry.data(), StandardCharsets.UTF_8);
+        int space = text.indexOf(' ');
+        String name = text.substring(space + 1);
+        String forgotten = ConfigKey.historyPath(key.namespace()) + "/" + name;
+        ZNode history = before.node(forgotten);
+        if (history == null || versionOf(history) != Integer.parseInt(text.substring(0, space))) {
+            return; // the key was made again
+        }
+        int newest = versionOf(history);
+        for (int version = oldest(newest, history.childCount()); version <= newest; version++) {
+            txns.add(new Txn.Delete(forgotten + "/" + version));
+        }
+        txns.add(new Txn.Delete(forgotten));
+        byte[] zxid = Long.toString(history.stat().mzxid()).getBytes(StandardCharsets.UTF_8);
+        txns.add(new Txn.SetData(line, zxid, node.stat().version() + 1));
+    }
+
+    private void ensure(String folder) {
+        if (before.node(folder) == null) {
+            create(folder, null, ConfigTree.WORLD_READS);
+        }
+    }
+
+    private void create(String at, byte @Nullable [] data, List<Acl> acl) {
+        txns.add(new Txn.Create(at, data, acl, NodeKind.PERSISTENT, 0));
+    }
+}

@@ -1,0 +1,41 @@
+package io.latchkey.server.config;
+
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonObject;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How things are stored that have a value, like revisions and drafts: one line of JSON, which people can read in any
+ * ZooKeeper client, and behind a line feed the value's bytes. Without a value there is no line feed.
+ */
+public final class JsonHeaderCodec {
+    private static final int LINE_FEED = '\n';
+
+    private JsonHeaderCodec() {}
+
+    public static byte[] encode(JsonObject head, byte @Nullable [] value) {
+        Buffer line = head.toBuffer();
+        return value == null
+                ? line.getBytes()
+                : line.appendByte((byte) LINE_FEED).appendBytes(value).getBytes();
+    }
+
+    public static JsonObject head(byte[] data) {
+        return new JsonObject(Buffer.buffer(Arrays.copyOf(data, lineEnd(data))));
+    }
+
+    /** Null if there is none. */
+    public static byte @Nullable [] value(byte[] data) {
+        int end = lineEnd(data);
+        return end == data.length ? null : Arrays.copyOfRange(data, end + 1, data.length);
+    }
+
+    private static int lineEnd(byte[] data) {
+        int end = 0;
+        while (end < data.length && data[end] != LINE_FEED) {
+            end++;
+        }
+        return end;
+    }
+}

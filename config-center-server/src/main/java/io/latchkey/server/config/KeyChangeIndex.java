@@ -1,0 +1,97 @@
+package io.latchkey.server.config;
+
+import io.latchkey.protocol.HistoryKeyEncoder;
+import io.latchkey.zab.tree.ZNode;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The keys of namespaces in the order in which they were changed last, for clients that were disconnected. When a
+ * server is lost, all its clients ask for this at once. Any thread may use it.
+ */
+public final class KeyChangeIndex {
+    private static final Comparator<Touched> ORDER =
+            Comparator.comparingLong(Touched::zxid).thenComparing(Touched::history);
+
+    private final ChildrenCache<Touched> ordered = new ChildrenCache<>(KeyChangeIndex::order);
+
+    /** The name of a key's history, and when something was added to it last. */
+    private record Touched(String history, long zxid) {}
+
+    /**
+     * What happened to the keys of a namespace after a transaction, according to the history: for each changed key its
+     * newest change. The oldest of these come first.
+     *
+     * @param max changes to tell of at most
+     * @return empty if there are more, or if the history has lost some: then the client has to read everything again
+     */
+    public Optional<List<KeyChange>> after(ConfigTree center, String namespace, long zxid, int max) {
+        if (zxid < forgottenUpTo(center, namespace)) {
+            return Optional.empty();
+        }
+        ZNode histories = center.tree().node(ConfigKey.historyPath(namespace));
+        if (histories == null) {
+            return Optional.of(List.of());
+        }
+        Touched[] all = ordered.of(histories);
+        // the empty name comes before all others
+        int from = -Arrays.binarySearch(all, new Touched("", zxid + 1), ORDER) - 1;
+        return all.length - from > max
+                ? Optional.empty()
+                : resolve(center, namespace, Arrays.asList(all).subList(from, all.length));
+    }
+
+    /**
+     * The keys that one of the last transactions changed, and no later one.
+     *
+     * @param zxid of the transaction; 0 for the last one of all
+     * @return empty if there is none
+     */
+    public List<KeyChange> changedBy(ConfigTree center, String namespace, long zxid) {
+        ZNode histories = center.tree().node(ConfigKey.historyPath(namespace));
+        Touched[] all = histories == null ? new Touched[0] : ordered.of(histories);
+        if (all.length == 0) {
+            return List.of();
+        }
+        long wanted = zxid == 0 ? all[all.length - 1].zxid() : zxid;
+        int from = -Arrays.binarySearch(all, new Touched("", wanted), ORDER) - 1;
+        int to = -Arrays.binarySearch(all, new Touched("", wanted + 1), ORDER) - 1;
+        return resolve(center, namespace, Arrays.asList(all).subList(from, to)).orElse(List.of());
+    }
+
+    private static Touched[] order(ZNode histories) {
+        List<Touched> touched = new ArrayList<>(histories.childCount());
+        for (String name : histories.childNames()) {
+            ZNode history = histories.child(name);
+            if (history != null) {
+                touched.add(new Touched(name, history.stat().mzxid()));
+            }
+        }
+        touched.sort(ORDER);
+        return touched.toArray(Touched[]::new);
+    }
+
+    private static Optional<List<KeyChange>> resolve(ConfigTree center, String namespace, List<Touched> touched) {
+        List<KeyChange> changes = new ArrayList<>(touched.size());
+        for (Touched one : touched) {
+            String name = HistoryKeyEncoder.keyOf(one.history());
+            KeyChange change = name == null ? null : KeyChange.of(center, new ConfigKey(namespace, name));
+            if (change == null) {
+                return Optional.empty();
+            }
+            changes.add(change);
+        }
+        return Optional.of(changes);
+    }
+
+    /** Up to this zxid, there may have been deletions that the history no longer shows. */
+    static long forgottenUpTo(ConfigTree center, String namespace) {
+        ZNode line = center.tree().node(HistoryUpdate.deletedPath(namespace));
+        byte[] zxid = line == null ? null : line.data();
+        return zxid == null ? 0 : Long.parseLong(new String(zxid, StandardCharsets.US_ASCII));
+    }
+}

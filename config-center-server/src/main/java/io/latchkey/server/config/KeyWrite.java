@@ -1,0 +1,168 @@
+package io.latchkey.server.config;
+
+import io.latchkey.server.config.ConfigWrite.Condition;
+import io.latchkey.server.config.ConfigWriteException.Why;
+import io.latchkey.zab.tree.Acl;
+import io.latchkey.zab.tree.CreateMode;
+import io.latchkey.zab.tree.NodeKind;
+import io.latchkey.zab.tree.Request;
+import io.latchkey.zab.tree.ZNode;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Changes one key. Levels above it that are missing are made, the namespace too.
+ *
+ * @param value null to delete the key; if other keys lie below it, only its value is removed
+ * @param condition must hold, or nothing is done
+ */
+public record KeyWrite(ConfigKey key, byte @Nullable [] value, Condition condition) implements ConfigWrite {
+    @Override
+    public Plan plan(ConfigTree center) {
+        return new Plan(requests(center, List.of(this)));
+    }
+
+    /**
+     * Plans several in one transaction, each key once.
+     *
+     * @throws ConfigWriteException if one of them is not possible
+     */
+    public static List<Request> requests(ConfigTree center, List<KeyWrite> edits) {
+        Requests requests = new Requests(center);
+        for (KeyWrite edit : edits) {
+            byte[] value = edit.value();
+            if (value == null) {
+                requests.delete(edit.key(), edit.condition());
+            } else {
+                requests.put(edit.key(), value, edit.condition());
+            }
+        }
+        return requests.all();
+    }
+
+    /** They also check all that the plan relies on, as {@link Plan} says. */
+    private static final class Requests {
+        private final ConfigTree center;
+        private final List<Request> requests = new ArrayList<>();
+        /** They come last, since folders are made by what is put below them. */
+        private final List<ConfigKey> deleted = new ArrayList<>();
+        /** Nodes that the requests make. */
+        private final Set<String> made = new HashSet<>();
+        /** Nodes below which the requests make others. */
+        private final Set<String> grown = new HashSet<>();
+
+        Requests(ConfigTree center) {
+            this.center = center;
+        }
+
+        private void put(ConfigKey key, byte[] value, Condition condition) {
+            ConfigTree.Entry present = center.get(key);
+            require(condition, key, present);
+            ZNode node = center.tree().node(key.path());
+            if (present != null && condition.kind() != Condition.Kind.NONE) {
+                requests.add(unchanged(center, key));
+            } else if (node != null && present == null && condition.kind() == Condition.Kind.ABSENT) {
+                checkStillAbsent(key);
+            }
+            List<Acl> acl = makeFolders(key);
+            if (node == null && made.add(key.path())) {
+                requests.add(new Request.Create(key.path(), value, acl, CreateMode.PERSISTENT));
+            } else {
+                requests.add(new Request.SetData(key.path(), value, Request.ANY_VERSION));
+            }
+        }
+
+        /** Makes the missing levels above the key. Returns the ACL that new nodes there inherit. */
+        private List<Acl> makeFolders(ConfigKey key) {
+            List<Acl> acl = Acl.OPEN;
+            String path = key.path();
+            for (int slash = ConfigKey.ROOT.length(); slash > 0; slash = path.indexOf('/', slash + 1)) {
+                String folder = path.substring(0, slash);
+                ZNode node = center.tree().node(folder);
+                grown.add(folder);
+                if (node == null) {
+                    if (made.add(folder)) {
+                        requests.add(new Request.Create(folder, null, acl, CreateMode.PERSISTENT));
+                    }
+                } else if (node.kind() == NodeKind.EPHEMERAL) {
+                    throw new ConfigWriteException(
+                            Why.PARENT_IS_EPHEMERAL,
+                            folder + " is an ephemeral znode and cannot have children; choose another key");
+                } else {
+                    acl = node.acl();
+                }
+            }
+            return acl;
+        }
+
+        private void delete(ConfigKey key, Condition condition) {
+            center.requireNamespace(key.namespace());
+            ConfigTree.Entry present = center.get(key);
+            if (present == null) {
+                throw new ConfigWriteException(
+                        Why.NO_KEY,
+                        "key '" + key.key() + "' not found in namespace '" + key.namespace()
+                                + "'; nothing was deleted");
+            }
+            require(condition, key, present);
+            requests.add(unchanged(center, key));
+            deleted.add(key);
+        }
+
+        /** All of them, to be submitted in this order. */
+        List<Request> all() {
+            List<Request> all = new ArrayList<>(requests);
+            for (ConfigKey key : deleted) {
+                ZNode node = center.tree().node(key.path());
+                boolean folder = grown.contains(key.path()) || (node != null && node.childCount() > 0);
+                all.add(
+                        folder
+                                ? new Request.SetData(key.path(), null, Request.ANY_VERSION)
+                                : new Request.Delete(key.path(), Request.ANY_VERSION));
+            }
+            return all;
+        }
+
+        /**
+         * Fails if the folder has got a value since. A folder that never had a value has no history node to check. To
+         * show that this is still so, the node is created and deleted again: the creation fails if the node exists.
+         */
+        private void checkStillAbsent(ConfigKey key) {
+            if (center.tree().node(key.historyPath()) != null) {
+                requests.add(unchanged(center, key));
+                return;
+            }
+            String above = ConfigKey.historyPath(key.namespace());
+            if (center.tree().node(above) == null && made.add(above)) {
+                requests.add(ConfigTree.ownNode(above, null));
+            }
+            requests.add(ConfigTree.ownNode(key.historyPath(), null));
+            requests.add(new Request.Delete(key.historyPath(), Request.ANY_VERSION));
+        }
+
+        private static void require(Condition condition, ConfigKey key, ConfigTree.@Nullable Entry present) {
+            if (condition.holds(present)) {
+                return;
+            }
+            int version = present == null ? 0 : present.newest().version();
+            String is = present == null ? "does not exist" : "is at version " + version;
+            throw new ConfigWriteException(
+                    Why.CONDITION_FAILED,
+                    "key '" + key.key() + "' " + is + ", but " + condition.expected() + "; nothing was changed",
+                    version);
+        }
+
+        /** Fails unless the key is still as it is in this tree. Each change of a key also changes its history node. */
+        private static Request unchanged(ConfigTree center, ConfigKey key) {
+            ZNode history = center.tree().node(key.historyPath());
+            if (history != null) {
+                return new Request.Check(key.historyPath(), history.stat().version());
+            }
+            ZNode node = center.tree().node(key.path());
+            return new Request.Check(key.path(), node == null ? 0 : node.stat().version());
+        }
+    }
+}

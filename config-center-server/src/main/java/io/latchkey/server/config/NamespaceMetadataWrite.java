@@ -1,0 +1,196 @@
+package io.latchkey.server.config;
+
+import io.latchkey.server.config.ConfigWriteException.Why;
+import io.latchkey.server.replica.ReservedPath;
+import io.latchkey.zab.tree.CreateMode;
+import io.latchkey.zab.tree.DataTree;
+import io.latchkey.zab.tree.Request;
+import io.latchkey.zab.tree.ZNode;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a namespace has beside its keys: settings, drafts and gray releases. It can go with the namespace. Then it is
+ * kept aside, where nobody is given it, until it is brought back, or another namespace of that name goes in the same
+ * way.
+ */
+public sealed interface NamespaceMetadataWrite extends ConfigWrite {
+    /** Below it, what removed namespaces had; written by the server alone. */
+    String ROOT = ReservedPath.REMOVED_NAMESPACES;
+
+    /** Below it, the gray releases of each namespace. Its folders stay, since their numbers go on. */
+    String GRAY = ReservedPath.GRAY_RELEASES;
+
+    List<String> KINDS = List.of(NamespaceSettings.ROOT, DraftStore.ROOT, GRAY);
+
+    private static String aside(String namespace) {
+        return ROOT + "/" + namespace;
+    }
+
+    private static String name(String kind) {
+        return kind.substring(kind.lastIndexOf('/') + 1);
+    }
+
+    /** Requests that move nodes, as many as fit into one transaction. */
+    final class Move {
+        private static final int BYTES_OF_ZNODE = 300;
+
+        private final List<Request> steps;
+        private long bytes;
+
+        private Move(List<Request> steps) {
+            this.steps = steps;
+        }
+
+        private void copy(ZNode node, String to) {
+            steps.add(new Request.Create(to, node.data(), node.acl(), CreateMode.PERSISTENT));
+            bytes += BYTES_OF_ZNODE + 3L * to.length() + node.dataLength();
+            if (bytes > ReleaseWrite.BYTES_MAX) {
+                throw new ConfigWriteException(
+                        Why.TOO_LARGE,
+                        "the drafts and gray releases of the namespace exceed the size of one transaction; discard or"
+                                + " publish some of them first");
+            }
+            copyBelow(node, to);
+        }
+
+        private void copyBelow(ZNode node, String to) {
+            for (String name : node.childNames()) {
+                ZNode child = node.child(name);
+                if (child != null) {
+                    copy(child, to + "/" + name);
+                }
+            }
+        }
+
+        /** Fails if one of them has changed since. */
+        private void delete(ZNode node, String path) {
+            deleteBelow(node, path);
+            steps.add(new Request.Delete(path, node.version()));
+        }
+
+        private void deleteBelow(ZNode node, String path) {
+            for (String name : node.childNames()) {
+                ZNode child = node.child(name);
+                if (child != null) {
+                    delete(child, path + "/" + name);
+                }
+            }
+        }
+
+        /** Tells those who follow a folder that something has changed in it. */
+        private void touch(ZNode folder, String path) {
+            steps.add(new Request.SetData(path, folder.data(), folder.version()));
+        }
+    }
+
+    /** Removes a namespace that has no keys, with all else that it has. */
+    record Remove(String namespace) implements NamespaceMetadataWrite {
+        @Override
+        public Plan plan(ConfigTree center) {
+            DeleteNamespace deletion = new DeleteNamespace(namespace);
+            Plan plan = deletion.plan(center);
+            return deletion.isFinal(plan) ? plan.and(putAside(center)) : plan;
+        }
+
+        @Override
+        public boolean isLong() {
+            return true;
+        }
+
+        /** Whether this discards the settings, drafts or gray releases of an earlier namespace with the same name. */
+        public boolean replacesEarlier(DataTree tree) {
+            ZNode earlier = tree.node(aside(namespace));
+            return earlier != null && earlier.childCount() > 0;
+        }
+
+        /** @throws ConfigWriteException if there is no such namespace, or if it has too much */
+        public List<Request> putAside(ConfigTree center) {
+            DataTree tree = center.tree();
+            ZNode top = center.namespaceNode(namespace);
+            if (top == null) {
+                throw new ConfigWriteException(Why.NO_NAMESPACE, "namespace '" + namespace + "' not found");
+            }
+            List<Request> steps = new ArrayList<>();
+            Move move = new Move(steps);
+            String aside = aside(namespace);
+            ZNode older = tree.node(aside);
+            if (older != null) {
+                move.delete(older, aside);
+            } else if (tree.node(ROOT) == null) {
+                steps.add(ConfigTree.ownNode(ROOT, null));
+            }
+            steps.add(new Request.Create(aside, null, top.acl(), CreateMode.PERSISTENT));
+            for (String kind : KINDS) {
+                String path = kind + "/" + namespace;
+                ZNode node = tree.node(path);
+                // reviews stay, or they would end by making the namespace anew
+                boolean stays = kind.equals(NamespaceSettings.ROOT)
+                        && NamespaceSettings.of(tree, namespace).review().needed();
+                if (node == null || stays) {
+                    continue;
+                }
+                move.copy(node, aside + "/" + name(kind));
+                if (kind.equals(GRAY)) {
+                    move.deleteBelow(node, path);
+                    move.touch(node, path);
+                } else {
+                    move.delete(node, path);
+                }
+            }
+            return steps;
+        }
+    }
+
+    /**
+     * Makes a namespace, if there is none, and gives it what it had when it was removed. What it has got since stays as
+     * it is.
+     */
+    record BringBack(String namespace, boolean mustBeNew) implements NamespaceMetadataWrite {
+        @Override
+        public Plan plan(ConfigTree center) {
+            DataTree tree = center.tree();
+            List<Request> steps = new ArrayList<>(
+                    new CreateNamespace(namespace, mustBeNew).plan(center).requests());
+            ZNode kept = tree.node(aside(namespace));
+            if (kept == null) {
+                return new Plan(steps);
+            }
+            if (!steps.isEmpty()) { // its keys will inherit who may what
+                String top = ConfigKey.namespacePath(namespace);
+                steps.set(steps.size() - 1, new Request.Create(top, null, kept.acl(), CreateMode.PERSISTENT));
+            }
+            Move move = new Move(steps);
+            boolean all = true;
+            for (String kind : KINDS) {
+                ZNode had = kept.child(name(kind));
+                String path = kind + "/" + namespace;
+                // gray releases change what is read, and nobody has approved these since reviews began
+                boolean unseen = kind.equals(GRAY) && NamespaceSettings.reviewedFor(tree, namespace) != null;
+                if (had != null && !unseen && givesBack(had, tree.node(path), path, move)) {
+                    move.delete(had, aside(namespace) + "/" + name(kind));
+                } else {
+                    all &= had == null;
+                }
+            }
+            if (all) {
+                steps.add(new Request.Delete(aside(namespace), kept.version()));
+            }
+            return new Plan(steps);
+        }
+
+        /** Not if there are others now. */
+        private static boolean givesBack(ZNode had, @Nullable ZNode now, String path, Move move) {
+            if (now == null) {
+                move.copy(had, path);
+            } else if (now.childCount() == 0 && !path.startsWith(NamespaceSettings.ROOT)) {
+                move.copyBelow(had, path);
+                move.touch(now, path);
+            } else {
+                return false;
+            }
+            return true;
+        }
+    }
+}

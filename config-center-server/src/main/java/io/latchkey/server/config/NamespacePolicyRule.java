@@ -1,0 +1,142 @@
+package io.latchkey.server.config;
+
+import io.latchkey.protocol.ErrorCode;
+import io.latchkey.server.common.RateLimitedLogger;
+import io.latchkey.zab.tree.Acl;
+import io.latchkey.zab.tree.Change;
+import io.latchkey.zab.tree.DataTree;
+import io.latchkey.zab.tree.Id;
+import io.latchkey.zab.tree.NamespaceUse;
+import io.latchkey.zab.tree.Txn;
+import io.latchkey.zab.tree.WriteRule;
+import io.latchkey.zab.tree.ZNode;
+import io.vertx.core.Context;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Refuses changes that the settings of a namespace don't allow, whoever makes them, by HTTP or by the client port: of
+ * values where approved drafts are needed, and what would exceed a limit, set or not, see {@link NamespaceQuota}. What
+ * the server does by itself, such as the end of a session, goes on.
+ */
+public final class NamespacePolicyRule implements WriteRule {
+    private final RateLimitedLogger log = new RateLimitedLogger(NamespacePolicyRule.class);
+    private static final int NAMES_MAX = 1_000;
+
+    private final ToLongFunction<DataTree> dataBytesMax;
+    /** By namespace, as long as the settings of all are these. */
+    private final Map<String, String> reviewed = new HashMap<>();
+
+    private @Nullable ZNode settings;
+
+    /** @param dataBytesMax what the members of a tree can hold, as this server knows now */
+    public NamespacePolicyRule(ToLongFunction<DataTree> dataBytesMax) {
+        this.dataBytesMax = dataBytesMax;
+    }
+
+    @Override
+    public @Nullable ErrorCode refuses(DataTree before, Txn op, Context context) {
+        String path = path(op);
+        ConfigKey key = path == null ? null : ConfigKey.at(path);
+        if (key != null) {
+            NamespaceSettings settings = NamespaceSettings.of(before, key.namespace());
+            if (settings.hasLimits() && exceeds(before, op, key.namespace(), settings)) {
+                return ErrorCode.QUOTA_EXCEEDED;
+            }
+        }
+        String namespace = key != null ? key.namespace() : path == null ? null : ConfigKey.namespaceAt(path);
+        boolean server = context.caller().trusted() && context.caller().ids().isEmpty();
+        if (namespace == null
+                || server
+                || !changesWhatIsRead(before, op)
+                || ReleaseMetadata.of(context.caller()).reviewed()) {
+            return null;
+        }
+        String because = reviewedFor(before, namespace);
+        if (because.isEmpty()) {
+            return null;
+        }
+        log.warn(
+                "review",
+                "rejected a write to " + path + ": namespace " + because
+                        + " requires review; see 'latchkey drafts --help'");
+        return ErrorCode.NO_AUTH;
+    }
+
+    @Override
+    public @Nullable ErrorCode refusesAll(DataTree before, DataTree after, List<Change> changes) {
+        if (!growsNamespace(changes)) {
+            return null; // most writes are for locks
+        }
+        String refusal = NamespaceQuota.of(dataBytesMax.applyAsLong(after)).refusal(before, after, changes);
+        if (refusal == null) {
+            return null;
+        }
+        log.warn("room", "rejected a write: " + refusal);
+        return ErrorCode.QUOTA_EXCEEDED;
+    }
+
+    private static boolean growsNamespace(List<Change> changes) {
+        for (Change change : changes) {
+            if (NamespaceQuota.grown(change) != null) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** As {@link NamespaceSettings#reviewedFor}, which may read the settings of all namespaces; empty for none. */
+    @SuppressWarnings("ReferenceEquality") // a node below which nothing has changed is the same object
+    private String reviewedFor(DataTree tree, String namespace) {
+        ZNode now = tree.node(NamespaceSettings.ROOT);
+        if (now != settings || reviewed.size() >= NAMES_MAX) {
+            reviewed.clear();
+            settings = now;
+        }
+        return reviewed.computeIfAbsent(
+                namespace, name -> Objects.requireNonNullElse(NamespaceSettings.reviewedFor(tree, name), ""));
+    }
+
+    /** Of the node that it changes; null if it changes none. */
+    static @Nullable String path(Txn op) {
+        if (op instanceof Txn.Create create) {
+            return create.path();
+        } else if (op instanceof Txn.SetData set) {
+            return set.path();
+        } else if (op instanceof Txn.SetAcl acl) {
+            return acl.path();
+        }
+        return op instanceof Txn.Delete delete ? delete.path() : null;
+    }
+
+    /** By an ACL, clients would lose what they read; also by that of a new folder. */
+    private static boolean changesWhatIsRead(DataTree before, Txn op) {
+        if (op instanceof Txn.Create create) {
+            return create.data() != null || !create.acl().stream().anyMatch(NamespacePolicyRule::letsAllRead);
+        }
+        ZNode node = op instanceof Txn.Delete delete ? before.node(delete.path()) : null;
+        return op instanceof Txn.SetData || op instanceof Txn.SetAcl || (node != null && node.data() != null);
+    }
+
+    private static boolean letsAllRead(Acl acl) {
+        return acl.id().equals(Id.ANYONE) && (acl.perms() & Acl.READ) != 0;
+    }
+
+    private static boolean exceeds(DataTree before, Txn op, String namespace, NamespaceSettings settings) {
+        NamespaceUse use = before.namespaceUse(namespace);
+        if (op instanceof Txn.Delete || op instanceof Txn.SetAcl) {
+            return false;
+        }
+        boolean makes = op instanceof Txn.Create;
+        byte[] data = op instanceof Txn.Create create ? create.data() : ((Txn.SetData) op).data();
+        ZNode was = makes ? null : before.node(((Txn.SetData) op).path());
+        long more = (data == null ? 0L : data.length) - (was == null ? 0 : was.dataLength());
+        // the node of the namespace itself is counted too
+        return (makes && settings.nodes() > 0 && use.nodes() > settings.nodes())
+                || (more > 0 && settings.bytes() > 0 && use.bytes() + more > settings.bytes());
+    }
+}

@@ -1,0 +1,51 @@
+package io.latchkey.server.config;
+
+import io.latchkey.server.security.authz.RequestMetadata;
+import io.latchkey.zab.tree.Caller;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The options of a release, which the HTTP API passes to the leader as {@link RequestMetadata}.
+ *
+ * @param restores see {@link Release#restores}
+ * @param latest the release that must still be the newest of the namespace; {@link #ANY} if it doesn't matter
+ * @param reviewed whether this may be published although the namespace asks for reviews
+ */
+public record ReleaseMetadata(Release.Kind kind, int restores, int latest, boolean reviewed) {
+    public static final int ANY = -1;
+
+    /** Of a change that was approved where the namespace asks for that. */
+    public static final ReleaseMetadata APPROVED = new ReleaseMetadata(Release.Kind.CHANGE, 0, ANY, true);
+
+    public static final ReleaseMetadata NONE = new ReleaseMetadata(Release.Kind.CHANGE, 0, ANY, false);
+
+    private static final int PARTS = 4;
+
+    /** The same caller, whose change is such a release. */
+    public Caller on(Caller caller) {
+        return RequestMetadata.ofRelease(kind + " " + restores + " " + latest + " " + reviewed)
+                .addTo(caller);
+    }
+
+    static ReleaseMetadata of(Caller caller) {
+        String encoded = caller.trusted() ? RequestMetadata.of(caller).release() : null;
+        return encoded == null ? NONE : Objects.requireNonNullElse(parse(encoded), NONE);
+    }
+
+    /** Null if it comes from a later release of this program, and says something else. */
+    private static @Nullable ReleaseMetadata parse(String text) {
+        String[] parts = text.split(" ", -1);
+        try {
+            return parts.length < PARTS
+                    ? null
+                    : new ReleaseMetadata(
+                            Release.Kind.valueOf(parts[0]),
+                            Integer.parseInt(parts[1]),
+                            Integer.parseInt(parts[2]),
+                            Boolean.parseBoolean(parts[3]));
+        } catch (IllegalArgumentException e) {
+            return null;
+        }
+    }
+}

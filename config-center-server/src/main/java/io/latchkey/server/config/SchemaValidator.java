@@ -1,0 +1,186 @@
+package io.latchkey.server.config;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.latchkey.server.config.ValidationIssue.SyntaxFault;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import io.vertx.json.schema.OutputUnit;
+import io.vertx.json.schema.SchemaException;
+import java.io.IOException;
+import java.io.StringReader;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.PatternSyntaxException;
+import org.jspecify.annotations.Nullable;
+import org.snakeyaml.engine.v2.api.Load;
+import org.snakeyaml.engine.v2.api.LoadSettings;
+import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
+
+/**
+ * Validates the values of one request against their JSON Schemas, within one {@link CpuBudget}. It blocks, so it must not
+ * run on an event loop. One thread at a time.
+ */
+final class SchemaValidator {
+    /** Values in a document, each as often as it is used: an alias in YAML can stand for many. */
+    private static final int VALUES_MAX = 200_000;
+
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    /** An error at one of these keywords only reports that a subschema has an error. */
+    private static final Set<String> ABOVE =
+            Set.of("properties", "additionalProperties", "patternProperties", "items", "prefixItems", "allOf", "$ref");
+
+    private final CpuBudget budget;
+    private final IdentityHashMap<JsonObject, BoundedValidator> validators = new IdentityHashMap<>();
+    private int values;
+
+    SchemaValidator() {
+        this(CpuBudget.PER_REQUEST);
+    }
+
+    SchemaValidator(Duration cpuTime) {
+        budget = new CpuBudget(cpuTime);
+    }
+
+    /**
+     * Returns null if the value is valid. XML and plain text are not validated.
+     *
+     * @param value must be well-formed
+     */
+    @Nullable
+    SyntaxFault fault(JsonObject schema, ValueFormat format, byte[] value) {
+        String text = SyntaxValidator.text(value);
+        if (text == null || format == ValueFormat.XML || format == ValueFormat.TEXT || format == ValueFormat.ANY) {
+            return null;
+        }
+        values = 0;
+        budget.start();
+        try {
+            budget.check();
+            for (Object document : documents(format, text)) {
+                SyntaxFault fault = fault(schema, json(document));
+                if (fault != null) {
+                    return fault;
+                }
+            }
+            return null;
+        } catch (IOException | YamlEngineException e) {
+            return whole("cannot be validated against the schema: "
+                    + String.valueOf(e.getMessage()).lines().findFirst().orElse(""));
+        } catch (SchemaException | PatternSyntaxException e) {
+            return whole("invalid schema: " + e.getMessage());
+        } catch (TooMany e) {
+            return whole("the document must not contain more than " + VALUES_MAX + " values after alias expansion");
+        } catch (CpuBudget.ExceededException e) {
+            return whole(String.valueOf(e.getMessage()));
+        } catch (StackOverflowError e) {
+            return whole("validation recursed too deeply; check the schema for a circular $ref, or for a pattern that"
+                    + " repeats a group over a long text");
+        } finally {
+            budget.stop();
+        }
+    }
+
+    private static SyntaxFault whole(String why) {
+        return new SyntaxFault(0, 0, "", why);
+    }
+
+    private @Nullable SyntaxFault fault(JsonObject schema, @Nullable Object document) {
+        List<OutputUnit> errors = validators
+                .computeIfAbsent(schema, source -> new BoundedValidator(inNumbers(source), budget))
+                .errors(document);
+        if (errors == null) {
+            return null;
+        } else if (errors.isEmpty()) {
+            return whole("the document does not match the schema");
+        }
+        OutputUnit error = errors.stream()
+                .filter(one -> !ABOVE.contains(last(one.getKeywordLocation())))
+                .findFirst()
+                .orElse(errors.get(errors.size() - 1));
+        String path = error.getInstanceLocation().replaceFirst("^#/?", "");
+        return new SyntaxFault(0, 0, path, String.valueOf(error.getError()));
+    }
+
+    /** Draft 4 has the limit in {@code maximum}, and says that it is exclusive by {@code true}. */
+    private static JsonObject inNumbers(JsonObject schema) {
+        JsonObject plain = new JsonObject();
+        schema.forEach(member -> plain.put(member.getKey(), inNumbers(member.getValue())));
+        for (String limit : List.of("maximum", "minimum")) {
+            String exclusive = "exclusive" + Character.toUpperCase(limit.charAt(0)) + limit.substring(1);
+            if (plain.getValue(limit) instanceof Number number && plain.getValue(exclusive) instanceof Boolean is) {
+                plain.remove(exclusive);
+                if (is) {
+                    plain.remove(limit);
+                    plain.put(exclusive, number);
+                }
+            }
+        }
+        return plain;
+    }
+
+    private static @Nullable Object inNumbers(@Nullable Object value) {
+        if (value instanceof JsonArray list) {
+            JsonArray plain = new JsonArray();
+            list.forEach(one -> plain.add(inNumbers(one)));
+            return plain;
+        }
+        return value instanceof JsonObject schema ? inNumbers(schema) : value;
+    }
+
+    private static String last(String location) {
+        return location.substring(location.lastIndexOf('/') + 1);
+    }
+
+    private static Iterable<?> documents(ValueFormat format, String text) throws IOException {
+        return switch (format) {
+            case YAML ->
+                new Load(LoadSettings.builder()
+                                .setCodePointLimit(Integer.MAX_VALUE)
+                                .setSchema(
+                                        new ValidatedWrite
+                                                .OlderYaml()) // as applications read it, also with what << merges
+                                .build())
+                        .loadAllFromString(text);
+            case TOML -> List.of(JSON.convertValue(SyntaxValidator.TomlSyntax.TOML.readTree(text), Map.class));
+            case PROPERTIES -> {
+                Properties properties = new Properties();
+                properties.load(new StringReader(text));
+                yield List.of(properties);
+            }
+            default -> Collections.singletonList(JSON.readValue(text, Object.class));
+        };
+    }
+
+    /** Converts a parsed document to Vert.x JSON types. */
+    private @Nullable Object json(@Nullable Object value) {
+        if (++values > VALUES_MAX) {
+            throw new TooMany();
+        } else if (value instanceof Map<?, ?> map) {
+            Map<String, @Nullable Object> members = new TreeMap<>();
+            map.forEach((name, member) -> members.put(String.valueOf(name), json(member)));
+            return new JsonObject(members);
+        } else if (value instanceof Iterable<?> list) {
+            List<@Nullable Object> elements = new ArrayList<>();
+            list.forEach(element -> elements.add(json(element)));
+            return new JsonArray(elements);
+        }
+        return value == null || value instanceof Number || value instanceof Boolean ? value : value.toString();
+    }
+
+    /** Ends the walk through a document. */
+    private static final class TooMany extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        TooMany() {
+            super(null, null, false, false);
+        }
+    }
+}

@@ -1,0 +1,196 @@
+package io.latchkey.server.delivery;
+
+import io.latchkey.server.delivery.DeliveryAck.Presence;
+import io.latchkey.server.delivery.DeliveryAck.Refusal;
+import io.latchkey.server.peer.PeerGossip;
+import io.latchkey.server.peer.PeerStatus;
+import io.vertx.core.buffer.Buffer;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Tells the other servers who follows keys here, and what each has taken. Called on the loop of the links. */
+public final class DeliveryGossip implements PeerGossip {
+    private final DeliveryTable table;
+    private final Map<Integer, Told> told = new HashMap<>();
+
+    /** @param change of the table, up to which the peer knows all */
+    private record Told(long link, long change) {}
+
+    public DeliveryGossip(DeliveryTable table) {
+        this.table = table;
+    }
+
+    @Override
+    public List<byte[]> since(int peer, long link) {
+        Told before = told.get(peer);
+        boolean fresh = before == null || before.link() != link;
+        long from = fresh || before == null ? 0 : before.change();
+        long now = table.changes(from);
+        if (!fresh && now == from) {
+            return List.of();
+        }
+        List<byte[]> pieces = new ArrayList<>();
+        if (fresh) {
+            pieces.add(new byte[] {DeliveryPiece.AFRESH});
+        }
+        Buffer piece = Buffer.buffer();
+        for (DeliveryTable.Own each : table.ownSince(from)) {
+            Buffer one = each.joined() > from
+                    ? DeliveryPiece.whole(each.who(), each.receipt())
+                    : DeliveryPiece.receipt(each.who().id(), each.receipt());
+            if (piece.length() + one.length() > PeerStatus.BYTES_MAX) {
+                pieces.add(piece.getBytes());
+                piece = Buffer.buffer();
+            }
+            piece.appendBuffer(one);
+        }
+        if (piece.length() > 0) {
+            pieces.add(piece.getBytes());
+        }
+        told.put(peer, new Told(link, now));
+        return pieces;
+    }
+
+    @Override
+    public void heardNews(int peer, byte[] piece) {
+        DeliveryPiece.read(peer, piece, table);
+    }
+
+    @Override
+    public void lostPeer(int peer) {
+        told.remove(peer);
+        table.lostPeer(peer);
+    }
+
+    /** The byte form of what servers tell each other about those who follow keys. */
+    record DeliveryPiece(ByteBuffer in) {
+        /** The sender begins from the beginning: what it said before no longer counts. */
+        static final byte AFRESH = 1;
+
+        private static final Logger log = LoggerFactory.getLogger(DeliveryPiece.class);
+        private static final byte WHOLE = 2;
+        private static final byte RECEIPT = 3;
+        /** So that a client with its receipt always fits into one piece. */
+        private static final int REFUSED_BYTES_MAX = 1_500;
+
+        private static final int REASON_CHARACTERS_MAX = 200;
+
+        static Buffer whole(ConfigSubscriber who, DeliveryAck receipt) {
+            Buffer out = Buffer.buffer().appendByte(WHOLE);
+            id(out, who.id());
+            text(out, who.namespace());
+            text(out, who.prefix());
+            text(out, who.application());
+            text(out, who.instance());
+            text(out, who.address());
+            out.appendByte((byte) who.labels().size());
+            who.labels().forEach((name, value) -> {
+                text(out, name);
+                text(out, value);
+            });
+            return body(out, receipt);
+        }
+
+        static Buffer receipt(ConfigSubscriber.Id who, DeliveryAck receipt) {
+            Buffer out = Buffer.buffer().appendByte(RECEIPT);
+            id(out, who);
+            return body(out, receipt);
+        }
+
+        private static void id(Buffer out, ConfigSubscriber.Id id) {
+            out.appendLong(id.client()).appendInt(id.feed());
+        }
+
+        private static Buffer body(Buffer out, DeliveryAck receipt) {
+            out.appendByte((byte) receipt.presence().code)
+                    .appendLong(receipt.sinceMs())
+                    .appendLong(receipt.zxid())
+                    .appendLong(receipt.tookMicros());
+            Buffer refused = Buffer.buffer();
+            int count = 0;
+            for (Refusal each : receipt.refused()) {
+                Buffer one = Buffer.buffer();
+                text(one, each.key());
+                one.appendInt(each.version());
+                text(
+                        one,
+                        each.reason()
+                                .substring(
+                                        0,
+                                        Math.min(
+                                                REASON_CHARACTERS_MAX,
+                                                each.reason().length())));
+                if (refused.length() + one.length() > REFUSED_BYTES_MAX) {
+                    break; // people need some of them, not all
+                }
+                refused.appendBuffer(one);
+                count++;
+            }
+            return out.appendByte((byte) count).appendBuffer(refused);
+        }
+
+        private static void text(Buffer out, String text) {
+            byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+            out.appendShort((short) bytes.length).appendBytes(bytes);
+        }
+
+        /** Takes a piece that a peer has sent. What can't be read is left out. */
+        static void read(int peer, byte[] piece, DeliveryTable table) {
+            try {
+                new DeliveryPiece(ByteBuffer.wrap(piece)).read(peer, table);
+            } catch (BufferUnderflowException | IllegalArgumentException e) {
+                log.debug("server {} sent a delivery report in an unsupported format: {}", peer, e.toString());
+            }
+        }
+
+        private void read(int peer, DeliveryTable table) {
+            while (in.hasRemaining()) {
+                byte kind = in.get();
+                if (kind == AFRESH) {
+                    table.forgetPeer(peer);
+                } else if (kind == WHOLE) {
+                    ConfigSubscriber who = new ConfigSubscriber(
+                            in.getLong(), in.getInt(), text(), text(), text(), text(), text(), labels());
+                    table.heard(peer, who, receipt());
+                } else if (kind == RECEIPT) {
+                    table.heard(peer, new ConfigSubscriber.Id(in.getLong(), in.getInt()), receipt());
+                } else {
+                    throw new IllegalArgumentException("kind " + kind);
+                }
+            }
+        }
+
+        private Map<String, String> labels() {
+            Map<String, String> labels = new HashMap<>();
+            for (int left = Byte.toUnsignedInt(in.get()); left > 0; left--) {
+                labels.put(text(), text());
+            }
+            return labels;
+        }
+
+        private DeliveryAck receipt() {
+            Presence presence = Presence.of(in.get());
+            long since = in.getLong();
+            long zxid = in.getLong();
+            long took = in.getLong();
+            List<Refusal> refused = new ArrayList<>();
+            for (int left = Byte.toUnsignedInt(in.get()); left > 0; left--) {
+                refused.add(new Refusal(text(), in.getInt(), text()));
+            }
+            return new DeliveryAck(presence, since, zxid, took, refused);
+        }
+
+        private String text() {
+            byte[] bytes = new byte[Short.toUnsignedInt(in.getShort())];
+            in.get(bytes);
+            return new String(bytes, StandardCharsets.UTF_8);
+        }
+    }
+}

@@ -1,0 +1,126 @@
+package io.latchkey.server.delivery;
+
+import io.latchkey.server.config.ConfigKey;
+import io.latchkey.server.config.ConfigTree;
+import io.latchkey.server.config.KeyChange;
+import io.latchkey.server.config.Revision;
+import io.latchkey.zab.tree.DataTree;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Which values one client gets where gray releases differ from what is published, and which of them it has been told.
+ * Belongs to one thread.
+ */
+public final class GrayOverlay {
+    private final GrayReleaseStore releases;
+    private final ConfigSubscriber who;
+    /** Keys of which the client has a gray value, with the transaction that it is of. */
+    private final Map<String, Long> told = new HashMap<>();
+    /** Whether {@link #told} is all there is: a client that comes back may have values from before. */
+    private boolean known;
+
+    public GrayOverlay(GrayReleaseStore releases, ConfigSubscriber who) {
+        this.releases = releases;
+        this.who = who;
+    }
+
+    /** The gray values that the client should have with that tree. */
+    public Map<String, KeyChange> values(DataTree tree) {
+        List<GrayRelease> all = releases.of(tree, who.namespace());
+        if (all.isEmpty()) {
+            return Map.of();
+        }
+        Map<String, KeyChange> values = new LinkedHashMap<>();
+        for (GrayRelease release : all) {
+            if (release.audience().has(who, release.number())) {
+                release.items().stream()
+                        .filter(item -> who.follows(item.key().key()))
+                        .forEach(item -> values.putIfAbsent(item.key().key(), release.change(item)));
+            }
+        }
+        return values;
+    }
+
+    /** Whether the client has missed changes of gray releases, so that nobody knows which of its values are gray. */
+    public boolean hasMissed(long zxid, DataTree tree) {
+        return !known && GrayReleaseStore.changedAt(tree, who.namespace()) > zxid;
+    }
+
+    /**
+     * What to tell the client of changes.
+     *
+     * @param published what was changed for everybody
+     * @return the same list if gray releases have no part in it
+     */
+    public List<KeyChange> of(List<KeyChange> published, DataTree tree) {
+        known = true;
+        Map<String, KeyChange> now = values(tree);
+        if (now.isEmpty() && told.isEmpty()) {
+            return published;
+        }
+        Map<String, KeyChange> tell = new LinkedHashMap<>();
+        for (KeyChange change : published) {
+            if (!now.containsKey(change.key().key())) {
+                tell.put(change.key().key(), change);
+            }
+        }
+        now.forEach((key, value) -> {
+            if (!Long.valueOf(value.revision().zxid()).equals(told.get(key))) {
+                tell.put(key, value);
+            }
+        });
+        ConfigTree center = new ConfigTree(tree);
+        for (String key : told.keySet()) {
+            if (!now.containsKey(key) && !tell.containsKey(key)) {
+                tell.put(key, published(center, new ConfigKey(who.namespace(), key)));
+            }
+        }
+        return new ArrayList<>(tell.values());
+    }
+
+    /** What everybody has, told now to somebody who had something else. */
+    public static KeyChange published(ConfigTree center, ConfigKey key) {
+        ConfigTree.Entry entry = center.get(key);
+        long now = center.tree().zxid();
+        return entry == null
+                ? new KeyChange(key, new Revision(center.version(key), Revision.Kind.DELETE, "", "", 0, now, 0), null)
+                : new KeyChange(
+                        key,
+                        new Revision(entry.newest().version(), Revision.Kind.PUT, "", "", 0, now, 0),
+                        entry.value());
+    }
+
+    /** The client gets everything anew, with these gray values. */
+    public void begin(Map<String, KeyChange> values) {
+        known = true;
+        told.clear();
+        told(values.values());
+    }
+
+    /**
+     * The client has been told of these.
+     *
+     * @return whether one of them is a gray value, or takes the place of one
+     */
+    public boolean told(Collection<KeyChange> changes) {
+        boolean gray = false;
+        for (KeyChange change : changes) {
+            boolean had = told.remove(change.key().key()) != null;
+            if (isGray(change)) {
+                told.put(change.key().key(), change.revision().zxid());
+            }
+            gray |= had || isGray(change);
+        }
+        return gray;
+    }
+
+    private static boolean isGray(@Nullable KeyChange change) {
+        return change != null && change.revision().version() < 0;
+    }
+}

@@ -1,0 +1,171 @@
+package io.latchkey.server.delivery;
+
+import io.latchkey.server.config.ConfigKey;
+import io.latchkey.server.config.ConfigTree;
+import io.latchkey.server.config.JsonHeaderCodec;
+import io.latchkey.server.config.NamespaceMetadataWrite;
+import io.latchkey.server.config.Reviewers;
+import io.latchkey.server.config.Revision;
+import io.latchkey.zab.tree.Change;
+import io.latchkey.zab.tree.DataTree;
+import io.latchkey.zab.tree.ZNode;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The gray releases of each namespace as a tree has them, and how they are stored: a line of JSON for each, with a
+ * child for each key, which has a line of JSON and, unless the key is to be gone, a line feed and the value. What was
+ * read is kept until it changes. Any thread.
+ */
+public final class GrayReleaseStore {
+    /** Below it, the gray releases of each namespace; written by the server alone. */
+    static final String ROOT = NamespaceMetadataWrite.GRAY;
+
+    private static final String BELOW = ROOT + "/";
+    private static final int FORMAT = 1;
+    /** The one that counts comes first. */
+    private static final Comparator<GrayRelease> ORDER = Comparator.comparingInt(GrayRelease::priority)
+            .thenComparingInt(GrayRelease::number)
+            .reversed();
+
+    private final Map<String, Known> known = new ConcurrentHashMap<>();
+
+    private record Known(ZNode node, List<GrayRelease> releases) {}
+
+    static String path(String namespace) {
+        return BELOW + namespace;
+    }
+
+    static String path(String namespace, int number) {
+        return path(namespace) + "/" + number;
+    }
+
+    /** Namespaces whose gray releases a transaction has changed. */
+    public static Set<String> touched(List<Change> changes) {
+        Set<String> touched = Set.of();
+        for (Change change : changes) {
+            // each change of them also sets the data of their folder
+            String path = change instanceof Change.DataChanged c
+                    ? c.path()
+                    : change instanceof Change.Created c ? c.path() : "";
+            if (path.startsWith(BELOW) && path.indexOf('/', BELOW.length()) < 0) {
+                touched = touched.isEmpty() ? new HashSet<>() : touched;
+                touched.add(path.substring(BELOW.length()));
+            }
+        }
+        return touched;
+    }
+
+    /** The transaction that has changed them last; 0 if there never were any. */
+    public static long changedAt(DataTree tree, String namespace) {
+        ZNode node = tree.node(path(namespace));
+        return node == null ? 0 : node.mzxid();
+    }
+
+    /** Whether somebody has published something else for that key since the release began. */
+    public static boolean isOutdated(ConfigTree center, GrayRelease release, GrayRelease.Item item) {
+        if (item.base() != GrayRelease.Item.ANY) {
+            return item.base() != center.liveVersion(item.key());
+        }
+        Revision newest = center.newest(item.key());
+        ZNode node = center.tree().node(path(item.key().namespace(), release.number()));
+        return newest != null && node != null && newest.zxid() > node.stat().czxid();
+    }
+
+    /** The version of its audience, by which a change says what its author has seen; 0 if it is over. */
+    public static int version(DataTree tree, String namespace, int number) {
+        return new ConfigTree(tree).changes(path(namespace, number));
+    }
+
+    /** The one that counts comes before the others. */
+    @SuppressWarnings("ReferenceEquality") // a node that has not changed is the same object
+    public List<GrayRelease> of(DataTree tree, String namespace) {
+        ZNode node = tree.node(path(namespace));
+        if (node == null) {
+            return List.of();
+        }
+        Known before = known.get(namespace);
+        if (before == null || before.node() != node) {
+            before = new Known(node, read(node, namespace));
+            known.put(namespace, before);
+        }
+        return before.releases();
+    }
+
+    public static List<GrayRelease> read(DataTree tree, String namespace) {
+        ZNode node = tree.node(path(namespace));
+        return node == null ? List.of() : read(node, namespace);
+    }
+
+    private static List<GrayRelease> read(ZNode folder, String namespace) {
+        List<GrayRelease> all = new ArrayList<>();
+        for (String name : folder.childNames()) {
+            ZNode node = folder.child(name);
+            GrayRelease release = node == null ? null : release(node, namespace, name);
+            if (release != null) {
+                all.add(release);
+            }
+        }
+        all.sort(ORDER);
+        return List.copyOf(all);
+    }
+
+    private static @Nullable GrayRelease release(ZNode node, String namespace, String name) {
+        byte[] data = node.data();
+        JsonObject json = data == null ? new JsonObject() : new JsonObject(Buffer.buffer(data));
+        if (json.getInteger("v", 0) != FORMAT) {
+            return null;
+        }
+        List<GrayRelease.Item> items = ConfigTree.children(node)
+                .map(ZNode::data)
+                .filter(Objects::nonNull)
+                .map(item -> item(namespace, item))
+                .sorted(Comparator.comparing(item -> item.key().key()))
+                .toList();
+        return new GrayRelease(
+                Integer.parseInt(name),
+                GrayTargeting.of(json),
+                json.getInteger("priority", 0),
+                json.getString("author", ""),
+                json.getString("comment", ""),
+                node.ctime(),
+                node.mzxid(),
+                json.getBoolean("approved", false),
+                Reviewers.in(json),
+                items);
+    }
+
+    private static GrayRelease.Item item(String namespace, byte[] data) {
+        JsonObject head = JsonHeaderCodec.head(data);
+        return new GrayRelease.Item(
+                new ConfigKey(namespace, head.getString("key", "")),
+                JsonHeaderCodec.value(data),
+                head.getInteger("base", GrayRelease.Item.ANY));
+    }
+
+    /** Number and times are told by the node, the values by its children. */
+    static byte[] encode(GrayRelease release) {
+        JsonObject json = release.audience()
+                .json()
+                .put("v", FORMAT)
+                .put("priority", release.priority())
+                .put("author", release.author())
+                .put("comment", release.comment())
+                .put("approved", release.approved());
+        return release.reviewers().addTo(json).toBuffer().getBytes();
+    }
+
+    static byte[] encode(GrayRelease.Item item) {
+        JsonObject head = new JsonObject().put("key", item.key().key()).put("base", item.base());
+        return JsonHeaderCodec.encode(head, item.value());
+    }
+}

@@ -1,0 +1,171 @@
+package io.latchkey.server.http.admin;
+
+import static io.vertx.core.http.HttpMethod.GET;
+import static io.vertx.core.http.HttpMethod.POST;
+import static io.vertx.core.http.HttpMethod.PUT;
+
+import io.latchkey.server.http.support.ApiJson;
+import io.latchkey.server.http.support.ApiRequest;
+import io.latchkey.server.http.support.ApiResponse;
+import io.latchkey.server.http.support.AuthenticatedCaller;
+import io.latchkey.server.http.support.BodyFields;
+import io.latchkey.server.http.support.Endpoint;
+import io.latchkey.server.http.support.HttpAuthenticator;
+import io.latchkey.server.http.support.HttpLoopContext;
+import io.latchkey.server.http.support.ProblemException;
+import io.latchkey.server.http.support.RequestBodyType;
+import io.latchkey.server.http.support.RequiredPermission;
+import io.latchkey.server.security.account.AccessChangeException;
+import io.latchkey.server.security.account.AccessWriter;
+import io.latchkey.server.security.authn.SaslDigest;
+import io.latchkey.server.security.authz.Authentication;
+import io.latchkey.server.security.authz.Identity;
+import io.latchkey.server.security.authz.LoginSession;
+import io.latchkey.server.security.authz.PasswordHash;
+import io.latchkey.server.security.authz.Role;
+import io.latchkey.server.security.authz.TokenFormat;
+import io.latchkey.server.security.authz.User;
+import io.vertx.core.Future;
+import io.vertx.core.http.Cookie;
+import io.vertx.core.http.CookieSameSite;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+
+/** Signing in and out by a browser, and who has signed in. */
+public final class LoginRoutes {
+    private static final String ACCESS = "/api/v1/access";
+    private static final Set<String> SIGN_IN_FIELDS = Set.of("user", "password");
+    private static final Set<String> PASSWORD_FIELDS = Set.of("old", "new");
+    /** About a working day; after that people have to sign in again. */
+    static final long SESSION_MS = TimeUnit.HOURS.toMillis(12);
+
+    private final HttpLoopContext loop;
+    private final HttpAuthenticator credentials;
+
+    public LoginRoutes(HttpLoopContext loop) {
+        this.loop = loop;
+        this.credentials = new HttpAuthenticator(loop);
+    }
+
+    public List<Endpoint> endpoints() {
+        return List.of(
+                Endpoint.of(GET, ACCESS + "/me", RequiredPermission.NOTHING, this::me),
+                Endpoint.of(POST, ACCESS + "/sign-in", RequiredPermission.NOTHING, this::signIn),
+                Endpoint.of(POST, ACCESS + "/sign-out", RequiredPermission.NOTHING, this::signOut),
+                Endpoint.of(PUT, ACCESS + "/me/password", RequiredPermission.SIGNED_IN, this::changePassword)
+                        .taking(RequestBodyType.JSON));
+    }
+
+    private void me(ApiRequest request) {
+        AuthenticatedCaller visitor = request.visitor();
+        JsonArray roles = ApiJson.array(visitor.rights().rolesOf(visitor.who()), Role::name);
+        boolean known = visitor.isSignedIn();
+        request.answer(ApiResponse.ok(new JsonObject()
+                .put("signInRequired", !visitor.rights().isOpen())
+                .put("provider", loop.dependencies().provider() != null)
+                .put("signedIn", known)
+                .put("name", known ? visitor.who().toString() : null)
+                .put("kind", visitor.who().kind().name())
+                .put("roles", roles)));
+    }
+
+    private void signIn(ApiRequest request) {
+        JsonObject body = request.json(SIGN_IN_FIELDS);
+        String name = BodyFields.text(body, "user");
+        String password = BodyFields.text(body, "password");
+        loop.serving();
+        if (loop.rights(loop.latest()).isOpen()) {
+            throw ProblemException.conflict(
+                    "authentication is disabled because no user exists; create the first user with 'latchkey users add"
+                            + " NAME --role admin'");
+        }
+        String address = request.visitor().address();
+        String secret = TokenFormat.secret(loop.passwords().random());
+        request.answer(credentials
+                .password(name, password, address)
+                .compose(proof -> new AccessWriter(loop.view())
+                        .perform(request.visitor().provenance().by(name), change -> {
+                            change.require(proof);
+                            User user = change.rights().user(name);
+                            if (user == null) {
+                                throw AccessChangeException.conflict("the user has been removed");
+                            }
+                            change.put(secret, LoginSession.of(user, loop.wallClockMs() + SESSION_MS));
+                        }))
+                .map(tree -> {
+                    request.context().response().addCookie(cookie(loop, request, secret, SESSION_MS));
+                    return ApiResponse.ok(new JsonObject().put("name", name));
+                }));
+    }
+
+    /** A cookie that scripts can't read and other sites can't use. If it was got by TLS, it is never sent without. */
+    static Cookie cookie(HttpLoopContext loop, ApiRequest request, String secret, long lifeMs) {
+        return Cookie.cookie(HttpAuthenticator.COOKIE, secret)
+                .setPath("/")
+                .setHttpOnly(true)
+                .setSecure(loop.config().proxies().encrypted(request.context().request()))
+                .setSameSite(CookieSameSite.STRICT)
+                .setMaxAge(TimeUnit.MILLISECONDS.toSeconds(lifeMs));
+    }
+
+    private void signOut(ApiRequest request) {
+        Cookie cookie = request.context().request().getCookie(HttpAuthenticator.COOKIE);
+        if (cookie == null) {
+            request.answer(ApiResponse.noContent());
+            return;
+        }
+        loop.serving();
+        request.answer(new AccessWriter(loop.view())
+                .perform(request.visitor().provenance(), change -> change.removeSession(cookie.getValue()))
+                .map(tree -> {
+                    request.context().response().addCookie(cookie(loop, request, "", 0));
+                    return ApiResponse.noContent();
+                }));
+    }
+
+    /** Tells a wrong old password apart from a session that has ended. */
+    private static Future<Authentication> wrongOldPassword(Throwable why) {
+        boolean wrong = why instanceof ProblemException refusal && refusal.status() == 401;
+        return Future.failedFuture(
+                wrong
+                        ? ProblemException.wrongPassword(
+                                "the current password is incorrect; the password was not changed")
+                        : why);
+    }
+
+    /** @param old proved by the old password, which somebody may have changed since */
+    private record Renewal(Authentication old, String hash) {}
+
+    /** Changes the password. All that began with the old one ends, but tokens of applications. */
+    private void changePassword(ApiRequest request) {
+        AuthenticatedCaller visitor = request.visitor();
+        if (visitor.who().kind() != Identity.Kind.USER) {
+            throw ProblemException.conflict("only a signed-in user can change a password");
+        }
+        JsonObject body = request.json(PASSWORD_FIELDS);
+        String old = BodyFields.text(body, "old");
+        String fresh = BodyFields.text(body, "new");
+        if (!PasswordHash.isPassword(fresh)) {
+            throw ProblemException.badRequest(PasswordHash.PASSWORD);
+        }
+        loop.serving();
+        String name = visitor.who().name();
+        request.answer(credentials
+                .password(name, old, visitor.address())
+                .recover(LoginRoutes::wrongOldPassword)
+                .compose(proof -> loop.passwords().make(fresh).map(hash -> new Renewal(proof, hash)))
+                .compose(renewal -> new AccessWriter(loop.view()).perform(visitor.provenance(), change -> {
+                    change.require(renewal.old());
+                    User user = change.rights().user(name);
+                    if (user == null) {
+                        throw AccessChangeException.conflict("the user has been removed");
+                    }
+                    String secret = user.saslSecret() == null ? null : SaslDigest.secret(name, fresh);
+                    change.put(user.withPassword(renewal.hash(), secret));
+                }))
+                .map(tree -> ApiResponse.noContent()));
+    }
+}

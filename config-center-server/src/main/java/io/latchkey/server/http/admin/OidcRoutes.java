@@ -1,0 +1,344 @@
+package io.latchkey.server.http.admin;
+
+import static io.vertx.core.http.HttpMethod.GET;
+
+import io.latchkey.server.common.RateLimitedLogger;
+import io.latchkey.server.http.support.ApiRequest;
+import io.latchkey.server.http.support.ApiResponse;
+import io.latchkey.server.http.support.Endpoint;
+import io.latchkey.server.http.support.HttpLoopContext;
+import io.latchkey.server.http.support.ProblemException;
+import io.latchkey.server.http.support.RequiredPermission;
+import io.latchkey.server.security.account.AccessChangeException;
+import io.latchkey.server.security.account.AccessWriter;
+import io.latchkey.server.security.authz.LoginSession;
+import io.latchkey.server.security.authz.OidcUser;
+import io.latchkey.server.security.authz.OidcUser.ProviderAccount;
+import io.latchkey.server.security.authz.RequestAttribution;
+import io.latchkey.server.security.authz.TokenFormat;
+import io.latchkey.server.security.authz.User;
+import io.latchkey.server.security.oidc.OidcConfig;
+import io.latchkey.server.security.oidc.OidcProvider;
+import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.Cookie;
+import io.vertx.core.http.CookieSameSite;
+import io.vertx.core.http.HttpServerRequest;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Signing in with the company's provider: sends people there, and receives them when they come back. */
+public final class OidcRoutes {
+    private static final String COOKIE = "latchkey-sign-in";
+    private static final long COOKIE_SECONDS = 600;
+    /** Parameters that providers are known to add to the address of the callback; they may add others. */
+    private static final String[] SAID = {
+        "code",
+        "state",
+        "error",
+        "error_description",
+        "error_uri",
+        "session_state",
+        "iss",
+        "scope",
+        "authuser",
+        "prompt",
+        "hd"
+    };
+
+    /**
+     * This page sends the browser on, and not a redirect: after a redirect from another site, a browser does not send
+     * cookies that are for this site alone. The address is relative, since a proxy may serve all below a path of its
+     * own.
+     */
+    private static final Buffer MOVE_ON = Buffer.buffer("<!doctype html><meta charset=\"utf-8\">"
+            + "<meta http-equiv=\"refresh\" content=\"0;url=../../../\"><title>Latchkey</title>"
+            + "<a href=\"../../../\">Signed in</a>");
+
+    private static final Logger log = LoggerFactory.getLogger(OidcRoutes.class);
+    private static final int NAME_MAX = 100;
+
+    private static final Set<OidcProvider.Refused.Kind> FOR_ADMINISTRATORS =
+            Set.of(OidcProvider.Refused.Kind.SET_UP_WRONGLY, OidcProvider.Refused.Kind.UNREACHABLE);
+
+    private final RateLimitedLogger quietLog = new RateLimitedLogger(log, System::nanoTime);
+    private final HttpLoopContext loop;
+
+    public OidcRoutes(HttpLoopContext loop) {
+        this.loop = loop;
+    }
+
+    public List<Endpoint> endpoints() {
+        return List.of(
+                Endpoint.of(GET, "/api/v1/access/provider", RequiredPermission.NOTHING, this::begin),
+                Endpoint.of(GET, OidcConfig.CALLBACK, RequiredPermission.NOTHING, this::end, SAID)
+                        .ignoringOthers());
+    }
+
+    private OidcProvider provider() {
+        OidcProvider provider = loop.dependencies().provider();
+        if (provider == null) {
+            throw ProblemException.notFound("single sign-on is not configured on this server; set http.oidcIssuer");
+        }
+        return provider;
+    }
+
+    private void begin(ApiRequest request) {
+        answer(request, () -> {
+            OidcProvider provider = provider();
+            return request.context()
+                    .vertx()
+                    .executeBlocking(() -> provider.begin(loop.wallClockMs()), false)
+                    .map(way -> {
+                        request.context().response().addCookie(cookie(request, way.cookie(), COOKIE_SECONDS));
+                        return new ApiResponse(302, Map.of("Location", way.address()), (Buffer) null);
+                    });
+        });
+    }
+
+    /** People get a page when they are refused, and programs a problem as everywhere. */
+    private void answer(ApiRequest request, Supplier<Future<ApiResponse>> work) {
+        Future<ApiResponse> reply = Future.succeededFuture().compose(begun -> work.get());
+        request.answer(reply.recover(why -> {
+            OidcProvider.Refused refused = why instanceof OidcProvider.Refused known ? known : null;
+            ProblemException problem = refused == null
+                    ? ProblemException.of(why, true)
+                    : ProblemException.signIn(String.valueOf(refused.getMessage()));
+            if (refused != null && FOR_ADMINISTRATORS.contains(refused.kind())) {
+                quietLog.warn(refused.kind().name(), "SSO sign-in failed: " + problem.detail());
+            }
+            HttpServerRequest from = request.context().request();
+            return SignInPage.isWantedBy(from)
+                    ? Future.succeededFuture(SignInPage.reply(from, refused == null ? null : refused.kind(), problem))
+                    : Future.failedFuture(problem);
+        }));
+    }
+
+    private Cookie cookie(ApiRequest request, String value, long seconds) {
+        return Cookie.cookie(COOKIE, value)
+                .setPath("/")
+                .setHttpOnly(true)
+                .setSecure(loop.config().proxies().encrypted(request.context().request()))
+                .setSameSite(CookieSameSite.LAX)
+                .setMaxAge(seconds);
+    }
+
+    private void end(ApiRequest request) {
+        answer(request, () -> {
+            OidcProvider provider = provider();
+            loop.serving();
+            String secret = TokenFormat.secret(loop.passwords().random());
+            return request.context()
+                    .vertx()
+                    .executeBlocking(() -> person(request, provider), false)
+                    .recover(refused -> expel(request, refused))
+                    .compose(who -> signIn(request, who, secret))
+                    .map(done -> {
+                        request.context().response().addCookie(cookie(request, "", 0));
+                        request.context()
+                                .response()
+                                .addCookie(LoginRoutes.cookie(loop, request, secret, LoginRoutes.SESSION_MS));
+                        return new ApiResponse(200, Map.of("Content-Type", "text/html; charset=utf-8"), MOVE_ON);
+                    });
+        });
+    }
+
+    /** Blocks. */
+    private OidcProvider.Person person(ApiRequest request, OidcProvider provider) throws OidcProvider.Refused {
+        Cookie cookie = request.context().request().getCookie(COOKIE);
+        String begun = cookie == null ? "" : cookie.getValue();
+        String state = Objects.requireNonNullElse(request.query("state"), "");
+        String error = request.query("error");
+        if (error != null) {
+            throw provider.declined(begun, state, error, request.query("error_description"), loop.wallClockMs());
+        }
+        return provider.end(begun, state, Objects.requireNonNullElse(request.query("code"), ""), loop.wallClockMs());
+    }
+
+    /** Who has left the company's groups loses at once what he has from before. Fails as the sign-in did. */
+    private Future<OidcProvider.Person> expel(ApiRequest request, Throwable refused) {
+        OidcProvider.Person left = refused instanceof OidcProvider.Refused why ? why.person() : null;
+        if (left == null) {
+            return Future.failedFuture(refused);
+        }
+        RequestAttribution provider = request.visitor().provenance().by(left.issuer());
+        return new AccessWriter(loop.view())
+                .perform(provider, change -> change.expel(new ProviderAccount(left.issuer(), left.subject())))
+                .transform(done -> {
+                    if (done.failed()) {
+                        log.warn(
+                                "{} keeps permissions that the identity provider has revoked",
+                                left.name(),
+                                done.cause());
+                    }
+                    return Future.failedFuture(refused);
+                });
+    }
+
+    private Future<?> signIn(ApiRequest request, OidcProvider.Person who, String secret) {
+        String wanted = name(who.name());
+        RequestAttribution by = request.visitor().provenance();
+        ProviderAccount account = new ProviderAccount(who.issuer(), who.subject());
+        long today = TimeUnit.MILLISECONDS.toDays(loop.wallClockMs());
+        OidcUser person = new OidcUser(account, who.names(), today);
+        // the provider makes the user, whose name may not be the one that it says
+        return new AccessWriter(loop.view())
+                .perform(by.by(who.issuer()), change -> {
+                    if (change.rights().isOpen()) {
+                        throw AccessChangeException.conflict(
+                                "no user exists yet; an administrator must create the first user before SSO can be used");
+                    }
+                    change.person(person, wanted, who.roles());
+                })
+                .map(tree ->
+                        Objects.requireNonNull(loop.rights(tree).user(account)).name())
+                .compose(name -> new AccessWriter(loop.view()).perform(by.by(name), change -> {
+                    User user = change.rights().user(account);
+                    if (user == null || user.disabled()) {
+                        throw AccessChangeException.conflict("the user was removed or disabled during sign-in");
+                    }
+                    change.put(secret, LoginSession.of(user, loop.wallClockMs() + LoginRoutes.SESSION_MS));
+                }));
+    }
+
+    /** What somebody can be called here whom a directory calls {@code o'neil} or {@code DOMAIN\\ann}. */
+    private static String name(String told) {
+        String name = told.replaceAll("[^\\p{L}\\p{N}._@+-]+", "-").replaceFirst("^[._@+-]+", "");
+        String cut = name.length() > NAME_MAX ? name.substring(0, NAME_MAX) : name;
+        if (!User.isName(cut)) {
+            throw ProblemException.signIn(
+                    "the identity provider returned an invalid user name '" + told + "': " + User.NAME);
+        }
+        return cut;
+    }
+
+    /** Tells people in their browser why the company's sign-in did not let them in, and what to do next. */
+    private static final class SignInPage {
+        private static final Words ENGLISH = new Words(
+                "en",
+                "Sign-in failed",
+                "Sign in again",
+                "Go to the home page",
+                "Details for administrators",
+                "This sign-in has expired or was started in another browser. Sign in again.",
+                "The identity provider denied the sign-in, or you canceled it.",
+                "You are authenticated, but none of your groups has a role in Latchkey. Ask a Latchkey administrator"
+                        + " to assign a role to one of your groups, or to add you to a group that has one.",
+                "The identity provider is not responding. Try again in a few minutes, or sign in with a Latchkey"
+                        + " password or access token.",
+                "Single sign-on is misconfigured. Send this page to a Latchkey administrator.",
+                "Latchkey could not sign you in. Send this page to a Latchkey administrator.",
+                "Latchkey is temporarily unavailable. Try again in a few seconds.");
+        private static final Words CHINESE = new Words(
+                "zh",
+                "登录未成功",
+                "重新登录",
+                "返回首页",
+                "供管理员参考",
+                "本次登录是在另一个浏览器中开始的，或者已经超时。请重新登录。",
+                "公司账号登录拒绝了您的请求，或者您已取消登录。",
+                "公司账号有效，但您所在的用户组都没有使用 Latchkey 的权限。请联系 Latchkey 管理员，为您的某个用户组分配角色，或将您加入已有角色的用户组。",
+                "公司账号登录服务暂时没有响应，请几分钟后重试。如果您有 Latchkey 的密码或令牌，可以先用它登录。",
+                "公司账号登录服务与 Latchkey 的配置不匹配。请将此页面转给 Latchkey 管理员。",
+                "Latchkey 无法为您登录。请将此页面转给 Latchkey 管理员。",
+                "Latchkey 暂时不可用，请几秒钟后重试。");
+
+        private record Words(
+                String language,
+                String title,
+                String again,
+                String home,
+                String administrators,
+                String beginAgain,
+                String declined,
+                String noRole,
+                String unreachable,
+                String setUpWrongly,
+                String refused,
+                String notReady) {
+            String what(OidcProvider.Refused.@Nullable Kind kind, ProblemException problem) {
+                if (kind == null) {
+                    return problem.temporary() ? notReady : refused;
+                }
+                return switch (kind) {
+                    case BEGIN_AGAIN -> beginAgain;
+                    case DECLINED -> declined;
+                    case NO_ROLE -> noRole;
+                    case UNREACHABLE -> unreachable;
+                    case SET_UP_WRONGLY -> setUpWrongly;
+                };
+            }
+        }
+
+        private SignInPage() {}
+
+        /** Browsers say so when they open a page; programs get a problem in JSON. */
+        static boolean isWantedBy(HttpServerRequest request) {
+            String accepted = request.getHeader("Accept");
+            return accepted != null && accepted.contains("text/html");
+        }
+
+        /** @param kind null if it is not the provider's matter */
+        static ApiResponse reply(
+                HttpServerRequest request, OidcProvider.Refused.@Nullable Kind kind, ProblemException problem) {
+            Words words = prefersChinese(request.getHeader("Accept-Language")) ? CHINESE : ENGLISH;
+            String page = """
+                    <!doctype html>
+                    <html lang="%s">
+                    <meta charset="utf-8">
+                    <meta name="viewport" content="width=device-width, initial-scale=1">
+                    <meta name="color-scheme" content="light dark">
+                    <title>%s - Latchkey</title>
+                    <link rel="stylesheet" href="../../../css/app.css">
+                    <dialog open class="door" aria-labelledby="door">
+                      <header class="row"><span class="brand"><img src="../../../favicon.svg" alt="">Latchkey</span></header>
+                      <form class="panel tight">
+                        <h1 id="door">%s</h1>
+                        <p>%s</p>
+                        <p><a href="provider">%s</a></p>
+                        <p><a href="../../../">%s</a></p>
+                        <h2>%s</h2>
+                        <p class="quiet" lang="en">%s</p>
+                      </form>
+                    </dialog>
+                    """.formatted(
+                            words.language(),
+                            words.title(),
+                            words.title(),
+                            words.what(kind, problem),
+                            words.again(),
+                            words.home(),
+                            words.administrators(),
+                            escape(problem.detail()));
+            Map<String, String> headers =
+                    Map.of("Content-Type", "text/html; charset=utf-8", "Vary", "Accept, Accept-Language");
+            return new ApiResponse(problem.status(), headers, Buffer.buffer(page));
+        }
+
+        /** The order in which a browser names languages is that of its user. */
+        private static boolean prefersChinese(@Nullable String languages) {
+            for (String language : languages == null ? new String[0] : languages.split(",", 20)) {
+                String name = language.strip().toLowerCase(Locale.ROOT);
+                if (name.startsWith("zh") || name.startsWith("en")) {
+                    return name.startsWith("zh");
+                }
+            }
+            return false;
+        }
+
+        private static String escape(String text) {
+            return text.replace("&", "&amp;")
+                    .replace("<", "&lt;")
+                    .replace(">", "&gt;")
+                    .replace("\"", "&quot;");
+        }
+    }
+}

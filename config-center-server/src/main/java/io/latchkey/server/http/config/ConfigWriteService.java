@@ -1,0 +1,127 @@
+package io.latchkey.server.http.config;
+
+import io.latchkey.server.config.ConfigTree;
+import io.latchkey.server.config.ConfigWrite;
+import io.latchkey.server.config.ConfigWriter;
+import io.latchkey.server.config.DraftWrite;
+import io.latchkey.server.config.FormatSettings;
+import io.latchkey.server.config.FormatSettings.CheckLevel;
+import io.latchkey.server.config.KeyWrite;
+import io.latchkey.server.config.NamespaceSettings;
+import io.latchkey.server.config.TraceContext;
+import io.latchkey.server.config.ValidatedWrite;
+import io.latchkey.server.config.ValidationIssue;
+import io.latchkey.server.http.support.ApiJson;
+import io.latchkey.server.http.support.ApiRequest;
+import io.latchkey.server.http.support.ApiResponse;
+import io.latchkey.server.http.support.HttpLoopContext;
+import io.latchkey.server.http.support.ProblemException;
+import io.latchkey.zab.tree.Caller;
+import io.latchkey.zab.tree.DataTree;
+import io.latchkey.zab.tree.Submission.Note;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Carries out the changes of the configuration that requests ask for, in the name of their senders. */
+record ConfigWriteService(HttpLoopContext loop) {
+    private static final String CHECK = "Latchkey-Check";
+    /** Bodies up to this length are looked at on the event loop. */
+    private static final int SHORT_BYTES = 2_000;
+
+    /** Carries out a change and answers, with author and comment from the headers. */
+    void answer(ApiRequest request, ConfigWrite write, Function<ConfigWriter.Done, ApiResponse> answer) {
+        answer(request, write, request.note(0), answer);
+    }
+
+    /** The same with author and comment from the body, which may also override a review. */
+    void answer(
+            ApiRequest request, JsonObject body, ConfigWrite write, Function<ConfigWriter.Done, ApiResponse> answer) {
+        Note note = ReleaseBody.note(request, body);
+        answer(request, ReleaseRoutes.overriding(request, body, write, note), note, answer);
+    }
+
+    void answer(ApiRequest request, ConfigWrite write, Note note, Function<ConfigWriter.Done, ApiResponse> answer) {
+        request.answer(perform(request, write, note, answer));
+    }
+
+    /** @param answer made on the loop from what was done */
+    <T> Future<T> perform(ApiRequest request, ConfigWrite write, Note note, Function<ConfigWriter.Done, T> answer) {
+        loop.serving();
+        String trace = TraceContext.read(request.header(TraceContext.HEADER));
+        Caller caller = TraceContext.with(request.visitor().caller(), trace);
+        Future<ConfigWriter.Done> done = loop.timed(new ConfigWriter(loop.view()).perform(write, note, caller));
+        // a refusal also tells something of the tree
+        return done.onComplete(ignored -> loop.reads().show(loop.view().tree().zxid()))
+                .map(answer);
+    }
+
+    /** The same for new values, which are looked at before. Ways back go without this: what was live can come back. */
+    Future<ApiResponse> publish(
+            ApiRequest request, ConfigWrite write, Note note, Function<ConfigWriter.Done, ApiResponse> answer) {
+        return checked(
+                request,
+                new ValidatedWrite(write, request.namespace(), asked(request), mayTakeLong(request, write)),
+                note,
+                answer);
+    }
+
+    /** Plans the change and looks at its values, but changes nothing. */
+    Future<ApiResponse> rehearse(ApiRequest request, ConfigWrite write, JsonObject answer) {
+        loop.serving();
+        ValidatedWrite checked = new ValidatedWrite(write, request.namespace(), asked(request), true);
+        ConfigTree center = new ConfigTree(loop.view().tree());
+        return checked.planInBackground(request.context().vertx(), center).map(plan -> {
+            boolean isApproved = plan.mark() != null && plan.mark().reviewed();
+            boolean needed = !plan.requests().isEmpty()
+                    && !isApproved
+                    && NamespaceSettings.reviewedFor(center.tree(), request.namespace()) != null;
+            return warning(ApiResponse.ok(needed ? answer.put("reviewNeeded", true) : answer), checked.findings());
+        });
+    }
+
+    /** Drafts may be unfinished, so they are never refused; the answer tells what is wrong. */
+    Future<ApiResponse> propose(
+            ApiRequest request, DraftWrite.Save write, Note note, Function<ConfigWriter.Done, ApiResponse> answer) {
+        return checked(
+                request,
+                new ValidatedWrite(write, request.namespace(), CheckLevel.WARN, mayTakeLong(request, write)),
+                note,
+                answer);
+    }
+
+    private Future<ApiResponse> checked(
+            ApiRequest request, ValidatedWrite write, Note note, Function<ConfigWriter.Done, ApiResponse> answer) {
+        return perform(request, write, note, done -> warning(answer.apply(done), write.findings()));
+    }
+
+    private boolean mayTakeLong(ApiRequest request, ConfigWrite write) {
+        DataTree tree = loop.view().tree();
+        if (FormatSettings.hasSchemas(tree, request.namespace())) {
+            return true;
+        }
+        return request.context().body().length() > SHORT_BYTES
+                && !(write instanceof KeyWrite edit && FormatSettings.isAnything(tree, edit.key()));
+    }
+
+    /** What the request wants to happen to values that are not what their keys say. */
+    private static @Nullable CheckLevel asked(ApiRequest request) {
+        String word = request.header(CHECK);
+        CheckLevel level = word == null ? null : CheckLevel.named(word);
+        if (word != null && (level == null || level == CheckLevel.EVERYWHERE)) {
+            throw ProblemException.badRequest(CHECK + " must be 'refuse' or 'warn', but is '" + word + "'");
+        }
+        return level;
+    }
+
+    private static ApiResponse warning(ApiResponse reply, List<ValidationIssue> findings) {
+        if (findings.isEmpty() || reply.body() == null) {
+            return reply;
+        }
+        JsonArray warnings = ApiJson.array(findings, finding -> finding.json());
+        return new ApiResponse(reply.status(), reply.headers(), new JsonObject(reply.body()).put("warnings", warnings));
+    }
+}

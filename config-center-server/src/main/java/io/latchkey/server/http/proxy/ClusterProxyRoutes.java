@@ -1,0 +1,244 @@
+package io.latchkey.server.http.proxy;
+
+import static io.vertx.core.http.HttpMethod.DELETE;
+import static io.vertx.core.http.HttpMethod.GET;
+import static io.vertx.core.http.HttpMethod.POST;
+import static io.vertx.core.http.HttpMethod.PUT;
+
+import io.latchkey.certificates.TlsHandshakeDiagnostics;
+import io.latchkey.server.http.support.ApiRequest;
+import io.latchkey.server.http.support.ApiResponse;
+import io.latchkey.server.http.support.Endpoint;
+import io.latchkey.server.http.support.HttpAuthenticator;
+import io.latchkey.server.http.support.HttpConfig;
+import io.latchkey.server.http.support.ProblemException;
+import io.latchkey.server.http.support.RequestBodyType;
+import io.latchkey.server.http.support.RequiredPermission;
+import io.latchkey.server.http.support.Responses;
+import io.latchkey.server.http.support.TrustedProxies;
+import io.latchkey.server.security.tls.ClientTls;
+import io.netty.handler.codec.http.cookie.ClientCookieDecoder;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.Cookie;
+import io.vertx.core.http.CookieSameSite;
+import io.vertx.core.http.HttpClient;
+import io.vertx.core.http.HttpClientOptions;
+import io.vertx.core.http.HttpClientRequest;
+import io.vertx.core.http.HttpClientResponse;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpServerResponse;
+import io.vertx.core.http.RequestOptions;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.net.URI;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Passes requests about namespaces on to other clusters, where the reader has the rights with which he has signed in
+ * there. So a page needs no other origin. What proves him here is never sent there, and the other way round. Loop only.
+ */
+public final class ClusterProxyRoutes {
+    private static final String CLUSTERS = "/api/v1/clusters";
+    private static final String PASSED = CLUSTERS + "/{cluster}/{operation}";
+    /** The levels of an address before {@code {operation}}. */
+    private static final int LEVELS = 6;
+
+    /** An event stream would hold a connection for each reader. */
+    private static final Pattern NAMESPACES = Pattern.compile("namespaces(?!/[^/]+/events$)(/.+)?");
+
+    private static final String SIGN_IN = "sign-in";
+    /** Right below the cluster's name: browsers send the cookie to what is beside the address that set it. */
+    private static final Map<String, String> DOORS =
+            Map.of("me", "access/me", SIGN_IN, "access/sign-in", "sign-out", "access/sign-out");
+
+    /** A token of the other cluster, which a page keeps for as long as it is open. */
+    private static final String TOKEN = "Latchkey-Cluster-Token";
+
+    private static final List<String> SENT = List.of(
+            "Accept",
+            "Content-Type",
+            "If-Match",
+            "If-None-Match",
+            "Latchkey-Author",
+            "Latchkey-Check",
+            "Latchkey-Comment",
+            "Latchkey-Unattended",
+            "User-Agent");
+    private static final List<String> RETURNED = List.of("Content-Length", "Content-Type", "ETag", "Retry-After");
+
+    private static final int CONNECT_MS = 5_000;
+    private static final int SILENT_MS = 15_000;
+    private static final int WHOLE_MS = 60_000;
+
+    private final HttpConfig config;
+    private @Nullable Future<HttpClient> client;
+
+    public ClusterProxyRoutes(HttpConfig config) {
+        this.config = config;
+    }
+
+    public List<Endpoint> endpoints() {
+        return List.of(
+                Endpoint.of(GET, CLUSTERS, RequiredPermission.SIGNED_IN, this::list),
+                Endpoint.of(GET, PASSED, RequiredPermission.SIGNED_IN, this::pass)
+                        .ignoringOthers(),
+                Endpoint.of(PUT, PASSED, RequiredPermission.SIGNED_IN, this::pass)
+                        .taking(RequestBodyType.VALUE)
+                        .ignoringOthers(),
+                Endpoint.of(POST, PASSED, RequiredPermission.SIGNED_IN, this::pass)
+                        .taking(RequestBodyType.VALUES)
+                        .ignoringOthers(),
+                Endpoint.of(DELETE, PASSED, RequiredPermission.SIGNED_IN, this::pass)
+                        .ignoringOthers());
+    }
+
+    private void list(ApiRequest request) {
+        JsonArray clusters = new JsonArray();
+        config.beside()
+                .addresses()
+                .forEach((name, address) ->
+                        clusters.add(new JsonObject().put("name", name).put("address", address.toString())));
+        request.answer(Future.succeededFuture(ApiResponse.ok(new JsonObject().put("clusters", clusters))));
+    }
+
+    private void pass(ApiRequest request) {
+        HttpServerRequest asked = request.context().request();
+        Buffer body = request.context().body().buffer();
+        Vertx vertx = request.context().vertx();
+        Way way = way(request);
+        client(vertx)
+                .compose(to -> to.request(way.options(asked, request.visitor().address())))
+                .compose(sent -> {
+                    long late = vertx.setTimer(WHOLE_MS, id -> sent.reset());
+                    return send(sent, body)
+                            .compose(answer -> way.back(answer, asked))
+                            .onComplete(done -> vertx.cancelTimer(late));
+                })
+                .onFailure(why -> Responses.fail(
+                        request.context(), why instanceof ProblemException problem ? problem : way.unreachable(why)));
+    }
+
+    private static Future<HttpClientResponse> send(HttpClientRequest sent, @Nullable Buffer body) {
+        return body == null ? sent.send() : sent.send(body);
+    }
+
+    private Way way(ApiRequest request) {
+        String name = request.part("cluster");
+        Map<String, URI> known = config.beside().addresses();
+        URI address = known.get(name);
+        if (address == null) {
+            throw ProblemException.notFound("cluster '" + name
+                    + "' is not listed in http.otherClusters; configured clusters: " + known.keySet());
+        }
+        String operation = request.context().request().path().split("/", LEVELS)[LEVELS - 1];
+        String there = NAMESPACES.matcher(operation).matches() ? operation : DOORS.get(operation);
+        if (there == null) {
+            throw ProblemException.notFound(
+                    "only namespace operations are proxied, excluding event streams; send this request directly to "
+                            + address);
+        }
+        return new Way(config.proxies(), name, address, "/api/v1/" + there, operation.equals(SIGN_IN));
+    }
+
+    /** One for this loop. Reads a file the first time. */
+    private Future<HttpClient> client(Vertx vertx) {
+        Future<HttpClient> made = client;
+        if (made == null || made.failed()) {
+            made = vertx.executeBlocking(() ->
+                            ClientTls.dialing(null, config.beside().authority()).getTrustOptions())
+                    .map(trust -> vertx.createHttpClient(new HttpClientOptions()
+                            .setConnectTimeout(CONNECT_MS)
+                            .setTrustOptions(trust)));
+            client = made;
+        }
+        return made;
+    }
+
+    /** To one operation of one cluster, and back. */
+    private record Way(TrustedProxies proxies, String name, URI address, String path, boolean signsIn) {
+        /** The cookie of this cluster, among those for all. */
+        private String cookie() {
+            return HttpAuthenticator.COOKIE + "-" + name;
+        }
+
+        RequestOptions options(HttpServerRequest asked, String sender) {
+            String query = asked.query() == null ? "" : "?" + asked.query();
+            RequestOptions options = new RequestOptions()
+                    .setMethod(asked.method())
+                    .setAbsoluteURI(address + path + query)
+                    .setIdleTimeout(SILENT_MS)
+                    .putHeader("X-Forwarded-For", sender);
+            for (String header : SENT) {
+                String value = asked.getHeader(header);
+                if (value != null) {
+                    options.putHeader(header, value);
+                }
+            }
+            String token = asked.getHeader(TOKEN);
+            Cookie session = asked.getCookie(cookie());
+            if (token != null) {
+                options.putHeader("Authorization", "Bearer " + token);
+            } else if (session != null) {
+                options.putHeader("Cookie", HttpAuthenticator.COOKIE + "=" + session.getValue());
+            }
+            return options;
+        }
+
+        /** Hands the answer on as it comes, so that it need not fit into memory. */
+        Future<Void> back(HttpClientResponse answer, HttpServerRequest asked) {
+            if (answer.statusCode() == 401) {
+                answer.request().reset();
+                return Future.failedFuture(signIn());
+            }
+            HttpServerResponse response = asked.response().setStatusCode(answer.statusCode());
+            for (String header : RETURNED) {
+                String value = answer.getHeader(header);
+                if (value != null) {
+                    response.putHeader(header, value);
+                }
+            }
+            for (String line : answer.cookies()) {
+                var given = ClientCookieDecoder.LAX.decode(line);
+                if (given != null && given.name().equals(HttpAuthenticator.COOKIE)) {
+                    response.addCookie(Cookie.cookie(cookie(), given.value())
+                            .setHttpOnly(true)
+                            .setSecure(proxies.encrypted(asked))
+                            .setSameSite(CookieSameSite.STRICT)
+                            .setMaxAge(given.maxAge()));
+                }
+            }
+            response.setChunked(answer.getHeader("Content-Length") == null && answer.statusCode() != 204);
+            return answer.pipeTo(response);
+        }
+
+        /** Not as this cluster says it: the page would have the reader sign in here. */
+        private ProblemException signIn() {
+            return ProblemException.elsewhere(
+                    name,
+                    401,
+                    "sign-in-there",
+                    "Authentication required at " + name,
+                    signsIn ? "invalid user name or password for " + address : "sign in to " + address + " first");
+        }
+
+        ProblemException unreachable(Throwable why) {
+            String reason = why instanceof SSLException
+                    ? "TLS handshake failed: " + TlsHandshakeDiagnostics.why(why)
+                            + "; set http.otherClustersAuthority to the CA certificate of that cluster"
+                    : why.getMessage() == null ? why.getClass().getSimpleName() : why.getMessage();
+            return ProblemException.elsewhere(
+                    name,
+                    502,
+                    "cluster-unreachable",
+                    "No response from " + name,
+                    address + " is not responding (" + reason
+                            + "); check that it is running and that http.otherClusters is correct");
+        }
+    }
+}

@@ -1,0 +1,100 @@
+package io.latchkey.server.http.support;
+
+import io.latchkey.server.config.ConfigKey;
+import io.latchkey.server.config.ConfigTree;
+import io.latchkey.server.config.Revision;
+import io.latchkey.server.config.SyntaxValidator;
+import io.latchkey.server.config.TraceContext;
+import io.latchkey.zab.tree.Stat;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.Base64;
+import java.util.Collection;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The JSON form of most things. Zxids and session ids are strings, since JavaScript's numbers can't hold them exactly.
+ */
+public final class ApiJson {
+    private static final String TEXT = "utf-8";
+    private static final String BINARY = "base64";
+
+    private ApiJson() {}
+
+    public static String zxid(long zxid) {
+        return Long.toString(zxid);
+    }
+
+    public static String session(long id) {
+        return "0x" + Long.toHexString(id);
+    }
+
+    /** Adds bytes under {@code name}: as they are if they are UTF-8, otherwise in base64; {@code encoding} tells. */
+    public static JsonObject putBytes(JsonObject json, String name, byte @Nullable [] bytes) {
+        if (bytes == null) {
+            return json.putNull(name);
+        }
+        String text = SyntaxValidator.utf8(bytes);
+        return text != null
+                ? json.put(name, text).put("encoding", TEXT)
+                : json.put(name, Base64.getEncoder().encodeToString(bytes)).put("encoding", BINARY);
+    }
+
+    /** Bytes by themselves. */
+    public static JsonObject value(byte @Nullable [] bytes) {
+        return putBytes(new JsonObject(), "value", bytes);
+    }
+
+    /** The JSON form of each. */
+    public static <T> JsonArray array(Stream<T> all, Function<? super T, ?> form) {
+        return new JsonArray(all.map(form).toList());
+    }
+
+    public static <T> JsonArray array(Collection<T> all, Function<? super T, ?> form) {
+        return array(all.stream(), form);
+    }
+
+    public static JsonObject revision(Revision revision) {
+        JsonObject json = new JsonObject()
+                .put("version", revision.version())
+                .put("kind", revision.kind().name())
+                .put("author", revision.author())
+                .put("comment", revision.comment())
+                .put("timeMs", revision.timeMs())
+                .put("zxid", zxid(revision.zxid()));
+        if (!revision.trace().isEmpty()) {
+            json.put(TraceContext.HEADER, revision.trace());
+        }
+        return revision.restores() == 0 ? json : json.put("restores", revision.restores());
+    }
+
+    /** A revision of a key, without the value. */
+    public static JsonObject change(ConfigKey key, Revision revision) {
+        return new JsonObject()
+                .put("namespace", key.namespace())
+                .put("key", key.key())
+                .mergeIn(revision(revision));
+    }
+
+    public static JsonObject entry(ConfigTree.Entry entry) {
+        JsonObject json = change(entry.key(), entry.newest()).put("bytes", entry.value().length);
+        return putBytes(json, "value", entry.value());
+    }
+
+    public static JsonObject stat(Stat stat) {
+        return new JsonObject()
+                .put("czxid", zxid(stat.czxid()))
+                .put("mzxid", zxid(stat.mzxid()))
+                .put("pzxid", zxid(stat.pzxid()))
+                .put("ctime", stat.ctime())
+                .put("mtime", stat.mtime())
+                .put("version", stat.version())
+                .put("cversion", stat.cversion())
+                .put("aversion", stat.aversion())
+                .put("ephemeralOwner", session(stat.ephemeralOwner()))
+                .put("dataLength", stat.dataLength())
+                .put("numChildren", stat.numChildren());
+    }
+}

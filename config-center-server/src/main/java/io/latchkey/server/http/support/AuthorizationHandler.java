@@ -1,0 +1,191 @@
+package io.latchkey.server.http.support;
+
+import io.latchkey.server.common.RateLimitedLogger;
+import io.latchkey.server.peer.PeerAddress;
+import io.latchkey.server.security.authz.AccessPolicy;
+import io.latchkey.server.security.authz.AccessPolicy.Decision;
+import io.latchkey.server.security.authz.Action;
+import io.latchkey.server.security.authz.Authentication;
+import io.latchkey.server.security.authz.Identity;
+import io.latchkey.server.security.authz.RequestOrigin;
+import io.latchkey.server.security.authz.Resource;
+import io.vertx.core.Future;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.ext.web.RoutingContext;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Lets a request pass if its sender may do what it asks for. On one event loop. */
+public final class AuthorizationHandler {
+    private static final String VISITOR = "visitor";
+    /** What shows values of one namespace. Other operations show them beside much else, and note it themselves. */
+    private static final Set<String> VALUES = Stream.of(
+                    "keys/{key}",
+                    "value",
+                    "values",
+                    "history/{key}",
+                    "history",
+                    "changes",
+                    "events",
+                    "releases/{release}",
+                    "gray/{number}",
+                    "drafts/{key}")
+            .map("/api/v1/namespaces/{namespace}/"::concat)
+            .collect(Collectors.toUnmodifiableSet());
+
+    private static final String SCHEME = "Bearer ";
+    private static final String CHALLENGE = SCHEME + "realm=\"latchkey\"";
+    private static final String ADMIN_CHALLENGE = SCHEME + "realm=\"latchkey-admin\"";
+    private static final String WHAT_TO_DO = "send it as Authorization: Bearer KEY, or give --admin-key-file";
+
+    private final RateLimitedLogger log = new RateLimitedLogger(AuthorizationHandler.class);
+
+    private final HttpLoopContext loop;
+    private final HttpAuthenticator credentials;
+
+    public AuthorizationHandler(HttpLoopContext loop) {
+        this.loop = loop;
+        this.credentials = new HttpAuthenticator(loop);
+    }
+
+    /** Whether there are no users, so that nobody signs in. */
+    public boolean isOpen() {
+        return credentials.rights().isOpen();
+    }
+
+    /** The visitor who has sent that request. */
+    static AuthenticatedCaller visitor(RoutingContext context) {
+        return context.get(VISITOR);
+    }
+
+    /** Lets a request pass or answers it, before its body is read. */
+    public void check(RoutingContext context, Endpoint endpoint) {
+        if (credentials.rights().isOpen()) {
+            AdminKey key = endpoint.administrative() ? loop.config().adminKey() : null;
+            ProblemException problem = key == null ? null : problem(key, context.request());
+            if (problem == null) {
+                enter(context, endpoint, Authentication.of(key == null ? Identity.ANYBODY : Identity.ADMIN_KEY));
+            } else {
+                context.response().putHeader("WWW-Authenticate", ADMIN_CHALLENGE);
+                Responses.fail(context, problem);
+            }
+            return;
+        }
+        Future<Authentication> who = credentials.of(context.request());
+        if (endpoint.need().verb() == Action.ADMINISTER) {
+            // this server may lag behind, and must not let in a user who was removed elsewhere
+            who = who.compose(identity -> loop.timed(loop.view().sync()).map(identity));
+        }
+        if (who.isComplete()) {
+            decide(context, endpoint, who);
+            return;
+        }
+        context.request().pause();
+        Future<Authentication> found = who;
+        who.onComplete(done -> {
+            context.request().resume();
+            decide(context, endpoint, found);
+        });
+    }
+
+    private void decide(RoutingContext context, Endpoint endpoint, Future<Authentication> who) {
+        boolean anybody = endpoint.need().kind() == RequiredPermission.Kind.NOTHING;
+        try {
+            if (who.succeeded() && !anybody) {
+                require(context, endpoint, who.result());
+            } else if (who.failed() && !anybody) {
+                refuse(context, ProblemException.of(who.cause(), false));
+                return;
+            }
+        } catch (RuntimeException e) {
+            refuse(context, ProblemException.of(e, false));
+            return;
+        }
+        enter(context, endpoint, who.succeeded() ? who.result() : Authentication.of(Identity.NOBODY));
+    }
+
+    private void enter(RoutingContext context, Endpoint endpoint, Authentication proof) {
+        put(context, endpoint, proof);
+        context.next();
+    }
+
+    private AuthenticatedCaller put(RoutingContext context, Endpoint endpoint, Authentication proof) {
+        String program = context.request().getHeader("User-Agent");
+        RequestOrigin origin = new RequestOrigin(
+                loop.config().proxies().sender(context.request()),
+                RequestOrigin.wayByHttp(endpoint.template(), proof),
+                program == null ? "" : program);
+        AuthenticatedCaller visitor = new AuthenticatedCaller(proof, credentials.rights(), origin);
+        context.put(VISITOR, visitor);
+        return visitor;
+    }
+
+    private void require(RoutingContext context, Endpoint endpoint, Authentication proof) {
+        Identity who = proof.who();
+        AccessPolicy rights = credentials.rights();
+        if (who.kind() == Identity.Kind.NOBODY || !rights.isValid(who, loop.wallClockMs())) {
+            throw ProblemException.signIn(
+                    "authentication required: use an access token, 'latchkey login' or the sign-in page");
+        }
+        RequiredPermission need = endpoint.need();
+        if (need.kind() == RequiredPermission.Kind.SIGNED_IN) {
+            return;
+        }
+        AuthenticatedCaller visitor = put(context, endpoint, proof);
+        Resource target = need.target().apply(new ApiRequest(context, endpoint));
+        Decision decision = visitor.decide(need.verb(), target);
+        boolean some = need.kind() == RequiredPermission.Kind.SOME && rights.reaches(who, need.verb(), target);
+        boolean allowed = decision.allowed() || some;
+        if (need.verb() == Action.READ && (!allowed || VALUES.contains(endpoint.template()))) {
+            loop.noteRead(loop.latest(), target, allowed, visitor);
+        }
+        if (!allowed) {
+            throw ProblemException.notAllowed(decision.because());
+        }
+    }
+
+    private void refuse(RoutingContext context, ProblemException problem) {
+        if (problem.status() == 401) {
+            context.response().putHeader("WWW-Authenticate", CHALLENGE);
+        }
+        AdminKey key = loop.config().adminKey();
+        boolean mayNeedIt = problem.status() == 401 && key != null && isNobodyOfThisMachine(context.request());
+        Responses.fail(context, key != null && mayNeedIt ? problem.naming(key) : problem);
+    }
+
+    /**
+     * Whether the request comes from this machine and has no credentials. Its sender may be able to read the
+     * admin key there.
+     */
+    private static boolean isNobodyOfThisMachine(HttpServerRequest request) {
+        String address = request.remoteAddress().hostAddress();
+        return address != null
+                && PeerAddress.loopback(address)
+                && request.getHeader("Authorization") == null
+                && request.getHeader("Forwarded") == null
+                && request.getHeader("X-Forwarded-For") == null;
+    }
+
+    /** Why whoever has sent this request is no administrator; null if he is one. */
+    private @Nullable ProblemException problem(AdminKey key, HttpServerRequest request) {
+        String credentials = request.getHeader("Authorization");
+        if (credentials == null || !credentials.regionMatches(true, 0, SCHEME, 0, SCHEME.length())) {
+            return ProblemException.adminKeyRequired(
+                    "this operation requires the admin key" + where(key) + ": " + WHAT_TO_DO, key);
+        }
+        if (key.is(credentials.substring(SCHEME.length()).strip())) {
+            return null;
+        }
+        log.warn(
+                "wrong key",
+                "invalid admin key from " + loop.config().proxies().sender(request) + " for " + request.method() + " "
+                        + request.path());
+        return ProblemException.adminKeyRequired("invalid admin key" + where(key) + ": " + WHAT_TO_DO, key);
+    }
+
+    private static String where(AdminKey key) {
+        return key.file() == null ? "" : " (stored in " + key.file() + " on the server)";
+    }
+}

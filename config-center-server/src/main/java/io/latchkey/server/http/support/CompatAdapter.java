@@ -1,0 +1,58 @@
+package io.latchkey.server.http.support;
+
+import io.latchkey.server.common.SharedPort;
+import io.latchkey.server.http.support.CompatConfig.OtherCenter;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.io.IOException;
+import java.util.List;
+import java.util.ServiceLoader;
+import java.util.Set;
+
+/** Serves the clients of other configuration centers, on one event loop. */
+public interface CompatAdapter {
+    /** The requests that these clients send; none of them is part of the API. */
+    List<Endpoint> endpoints();
+
+    /** Opens the ports that some of them need. Fails with {@link PortClosed}. */
+    default Future<?> open() {
+        return Future.succeededFuture();
+    }
+
+    /** Sends those away who are connected, and answers all who wait for changes, since the server stops. */
+    default Future<?> close() {
+        return Future.succeededFuture();
+    }
+
+    /** The server can't listen at a port that one kind of client needs. */
+    final class PortClosed extends IOException {
+        private static final long serialVersionUID = 1;
+
+        public PortClosed(Throwable cause) {
+            super(cause.getMessage(), cause);
+        }
+    }
+
+    /** Makes them for each event loop of one HTTP server. */
+    interface ForLoops {
+        /** @param nacosPort where clients of Nacos connect from version 2 on */
+        CompatAdapter on(Vertx vertx, HttpLoopContext loop, SharedPort nacosPort);
+    }
+
+    /** What {@link ServiceLoader} looks for. A build can leave it out. */
+    interface Provider {
+        ForLoops serve(HttpDependencies dependencies);
+    }
+
+    /** If none are served, this costs nothing. */
+    static ForLoops of(Set<OtherCenter> served, HttpDependencies dependencies) throws IOException {
+        if (served.isEmpty()) {
+            return (vertx, loop, nacosPort) -> List::of;
+        }
+        return ServiceLoader.load(Provider.class, CompatAdapter.class.getClassLoader())
+                .findFirst()
+                .orElseThrow(() -> new IOException(
+                        "http.clientsOf is set, but this build does not include the 'other-centers' module"))
+                .serve(dependencies);
+    }
+}

@@ -1,0 +1,183 @@
+package io.latchkey.server.http.support;
+
+import io.latchkey.server.security.account.LoginActivityTracker;
+import io.latchkey.server.security.authn.PasswordChecker;
+import io.latchkey.server.security.authz.AccessPolicy;
+import io.latchkey.server.security.authz.AccessStore;
+import io.latchkey.server.security.authz.Authentication;
+import io.latchkey.server.security.authz.Identity;
+import io.latchkey.server.security.authz.RequestAttribution;
+import io.latchkey.server.security.authz.RequestOrigin;
+import io.latchkey.server.security.authz.TokenFormat;
+import io.latchkey.server.security.authz.User;
+import io.latchkey.server.security.tls.ServerTls;
+import io.latchkey.zab.tree.DataTree;
+import io.vertx.core.Future;
+import io.vertx.core.http.Cookie;
+import io.vertx.core.http.HttpConnection;
+import io.vertx.core.http.HttpServerRequest;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds out who has sent a request: by a token, a name and a password, the admin key, the cookie of a
+ * browser, or a client's certificate. Loop only.
+ */
+public final class HttpAuthenticator {
+    /** The cookie of somebody who has signed in on the sign-in page. */
+    public static final String COOKIE = "latchkey-session";
+
+    /** A page sends this header when nobody uses the page. Such a request does not keep the sign-in from ending. */
+    private static final String UNATTENDED = "Latchkey-Unattended";
+
+    private static final String BEARER = "Bearer ";
+    private static final String BASIC = "Basic ";
+
+    private final HttpLoopContext loop;
+    private final LoginActivityTracker use;
+
+    public HttpAuthenticator(HttpLoopContext loop) {
+        this.loop = loop;
+        this.use = new LoginActivityTracker(loop.view(), loop.config().lasting().signInIdleMs());
+    }
+
+    /** The rights according to the present tree of this loop. */
+    AccessPolicy rights() {
+        return loop.rights(loop.latest());
+    }
+
+    /** Fails with {@link ProblemException} if the request has credentials that prove nothing. */
+    Future<Authentication> of(HttpServerRequest request) {
+        String sent = request.getHeader("Authorization");
+        if (rights().isOpen()) {
+            return Future.succeededFuture(Authentication.of(Identity.ANYBODY));
+        } else if (startsWith(sent, BEARER)) {
+            return token(sent.substring(BEARER.length()).strip());
+        } else if (startsWith(sent, BASIC)) {
+            return password(sent.substring(BASIC.length()).strip(), request);
+        }
+        Cookie cookie = request.getCookie(COOKIE);
+        if (cookie == null) {
+            return Future.succeededFuture(certificate(request.connection()));
+        }
+        boolean attended = !"true".equals(request.getHeader(UNATTENDED));
+        return session(cookie.getValue()).map(session -> {
+            if (session == null) {
+                return certificate(request.connection());
+            } else if (attended) {
+                use.used(session);
+            }
+            return session;
+        });
+    }
+
+    private static boolean startsWith(@Nullable String header, String scheme) {
+        return header != null && header.regionMatches(true, 0, scheme, 0, scheme.length());
+    }
+
+    private Future<Authentication> token(String text) {
+        AdminKey key = loop.config().adminKey();
+        if (key != null && key.is(text)) {
+            return Future.succeededFuture(Authentication.of(Identity.ADMIN_KEY));
+        }
+        TokenFormat token = TokenFormat.parse(text);
+        if (token == null) {
+            return refused(
+                    "the credential is neither an access token nor the admin key; use the complete token printed by"
+                            + " 'latchkey tokens create'");
+        }
+        Authentication here = rights().proof(token, loop.wallClockMs());
+        // this server may lag behind the one that has made the token
+        return here != null
+                ? Future.succeededFuture(used(here))
+                : synced().compose(tree -> {
+                    Authentication there = loop.rights(tree).proof(token, loop.wallClockMs());
+                    return there != null
+                            ? Future.succeededFuture(used(there))
+                            : refused("access token " + token.id()
+                                    + " is unknown, revoked or expired; create a new token");
+                });
+    }
+
+    /** The same proof, once it is noted that its token is used. */
+    public Authentication used(Authentication proof) {
+        loop.passwords().tokens().used(proof, loop.wallClockMs());
+        return proof;
+    }
+
+    private Future<DataTree> synced() {
+        return loop.timed(loop.view().sync());
+    }
+
+    private Future<Authentication> password(String encoded, HttpServerRequest request) {
+        String text;
+        try {
+            text = new String(Base64.getDecoder().decode(encoded), StandardCharsets.UTF_8);
+        } catch (IllegalArgumentException e) {
+            return refused("the Authorization: Basic header is not valid Base64");
+        }
+        int colon = text.indexOf(':');
+        return colon < 0
+                ? refused("the Authorization: Basic header must contain user:password")
+                : password(
+                        text.substring(0, colon),
+                        text.substring(colon + 1),
+                        loop.config().proxies().sender(request));
+    }
+
+    /** The user, if the password is right. */
+    public Future<Authentication> password(String name, String password, String address) {
+        PasswordChecker.Attempt by =
+                new PasswordChecker.Attempt(name, address, RequestAttribution.HTTP, loop.wallClockMs());
+        // this server may lag behind the one that has made the user or changed the password
+        return loop.passwords()
+                .check(by, password, rights(), () -> synced().map(loop::rights))
+                .compose(result -> switch (result.outcome()) {
+                    case RIGHT ->
+                        Future.succeededFuture(
+                                result.user() == null
+                                        ? Authentication.of(Identity.NOBODY)
+                                        : Authentication.password(result.user()));
+                    case WRONG -> refused("invalid user name or password");
+                    case TOO_MANY ->
+                        Future.failedFuture(ProblemException.tooManyGuesses(
+                                "too many failed sign-in attempts from your IP address; retry in a minute"));
+                    case BUSY ->
+                        Future.failedFuture(
+                                ProblemException.overloaded("too many concurrent sign-in attempts; retry shortly"));
+                });
+    }
+
+    private Future<@Nullable Authentication> session(String secret) {
+        DataTree tree = loop.latest();
+        Authentication session = AccessStore.session(tree, secret, loop.rights(tree));
+        // the session may have begun or ended at another server a moment ago
+        return session != null
+                ? Future.succeededFuture(session)
+                : synced().map(synced -> AccessStore.session(synced, secret, loop.rights(synced)));
+    }
+
+    /**
+     * Who has opened a connection, if its requests can't tell it, as those of Nacos: the user whom the client's
+     * certificate names.
+     */
+    public AuthenticatedCaller of(HttpConnection connection) {
+        AccessPolicy rights = rights();
+        return new AuthenticatedCaller(
+                rights.isOpen() ? Authentication.of(Identity.ANYBODY) : certificate(connection),
+                rights,
+                new RequestOrigin(String.valueOf(connection.remoteAddress().hostAddress()), "Nacos", ""));
+    }
+
+    /** The user whom the client's certificate names; nobody if there is no certificate, or no such user. */
+    private Authentication certificate(HttpConnection connection) {
+        ServerTls tls = loop.config().tls();
+        User user = tls == null ? null : rights().named(tls.namesOf(connection.sslSession()));
+        return user == null ? Authentication.of(Identity.NOBODY) : Authentication.certificate(user);
+    }
+
+    private static <T> Future<T> refused(String why) {
+        return Future.failedFuture(ProblemException.signIn(why));
+    }
+}

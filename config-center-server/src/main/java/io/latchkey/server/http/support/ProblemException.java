@@ -1,0 +1,292 @@
+package io.latchkey.server.http.support;
+
+import io.latchkey.server.config.ConfigWriteException;
+import io.latchkey.server.config.ValidationIssue;
+import io.latchkey.server.lock.ForcedReleases;
+import io.latchkey.server.replica.NotServingException;
+import io.latchkey.server.replica.OverloadedException;
+import io.latchkey.server.replica.ReadOnlyException;
+import io.latchkey.server.security.account.AccessChangeException;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import io.vertx.ext.web.handler.HttpException;
+import java.util.Map;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A refusal, as RFC 9457 has it: to throw, or to fail a future with. */
+public final class ProblemException extends RuntimeException {
+    public static final String CONTENT_TYPE = "application/problem+json";
+
+    private static final String TYPE_PREFIX = "urn:latchkey:problem:";
+    private static final long serialVersionUID = 1;
+    private static final Logger log = LoggerFactory.getLogger(ProblemException.class);
+
+    private final int status;
+    private final String type;
+    private final String title;
+    private final transient Map<String, Object> more;
+
+    /**
+     * @param status of HTTP
+     * @param type a name for programs, which never changes
+     * @param title what kind of refusal, for people
+     * @param detail what is wrong this time and what to do
+     * @param more members beside these
+     */
+    private ProblemException(int status, String type, String title, String detail, Map<String, Object> more) {
+        super(detail, null, false, false);
+        this.status = status;
+        this.type = type;
+        this.title = title;
+        this.more = more;
+    }
+
+    /**
+     * What clients are told of a failure.
+     *
+     * @param writing whether something may have been changed
+     */
+    public static ProblemException of(Throwable failure, boolean writing) {
+        if (failure instanceof ProblemException refusal) {
+            return refusal;
+        } else if (failure instanceof ConfigWriteException refusal) {
+            return of(refusal);
+        } else if (failure instanceof AccessChangeException refusal) {
+            String detail = String.valueOf(refusal.getMessage());
+            return refusal.isMissing() ? notFound(detail) : conflict(detail);
+        } else if (failure instanceof ForcedReleases.NoSuchEntry gone) {
+            return notFound(String.valueOf(gone.getMessage()));
+        } else if (failure instanceof NotServingException notServing) {
+            return notServing.outcomeUnknown() && writing ? outcomeUnknown() : notServing();
+        } else if (failure instanceof ReadOnlyException) {
+            return of(
+                    503,
+                    "read-only",
+                    "Server is read-only",
+                    "the disk is nearly full; nothing was changed. Free disk space, or use another server");
+        } else if (failure instanceof OverloadedException) {
+            return overloaded(failure.getMessage() + "; nothing was changed, so retry later");
+        } else if (failure instanceof TimeoutException) {
+            return writing
+                    ? outcomeUnknown()
+                    : of(
+                            504,
+                            "no-answer",
+                            "Request timed out",
+                            "the cluster did not confirm the request in time; retry");
+        } else if (failure instanceof HttpException http && http.getStatusCode() < 500) {
+            return ofStatus(http.getStatusCode());
+        }
+        log.error("failed to handle a request", failure);
+        return of(500, "internal", "Internal server error", "see the server log for details");
+    }
+
+    private static ProblemException of(ConfigWriteException refusal) {
+        String detail = refusal.detail();
+        return switch (refusal.why()) {
+            case NO_NAMESPACE, NO_KEY, NO_SUCH_VERSION -> notFound(detail);
+            case NAMESPACE_NOT_EMPTY, VERSION_HAS_NO_VALUE, PARENT_IS_EPHEMERAL, NOT_ACCEPTED -> conflict(detail);
+            case CONDITION_FAILED -> preconditionFailed(detail, refusal.presentVersion());
+            case NAMESPACE_EXISTS -> of(412, "exists-already", "Already exists", detail);
+            case TOO_CONTENDED -> overloaded(detail);
+            case TOO_LARGE -> tooLarge(detail);
+            case CHANGED_SINCE -> {
+                JsonArray keys = ApiJson.array(
+                        refusal.conflicts(),
+                        conflict -> new JsonObject().put("key", conflict.key()).put("version", conflict.version()));
+                yield new ProblemException(
+                        409, "changed-since", "Concurrent modification", detail, Map.of("keys", keys));
+            }
+            case HISTORY_GONE -> of(410, "history-gone", "History no longer available", detail);
+            case REVIEW_NEEDED -> of(409, "review-needed", "Review required", detail);
+            case MALFORMED -> {
+                JsonArray findings = ApiJson.array(refusal.findings(), ValidationIssue::json);
+                yield new ProblemException(
+                        422,
+                        "malformed",
+                        "Value does not match its declared format",
+                        detail,
+                        Map.of("findings", findings));
+            }
+        };
+    }
+
+    /** The problem for an error that vertx-web itself has found. */
+    public static ProblemException ofStatus(int status) {
+        return status == 404
+                ? notFound("unknown API path; see /openapi.yaml")
+                : badRequest("malformed URL or header; names must be percent-encoded UTF-8");
+    }
+
+    public int status() {
+        return status;
+    }
+
+    public String detail() {
+        return String.valueOf(getMessage());
+    }
+
+    public static ProblemException badRequest(String detail) {
+        return of(400, "bad-request", "Bad request", detail);
+    }
+
+    /** Somebody uses {@code http://} where {@code https://} is right, or the other way round. */
+    public static ProblemException otherScheme(String detail) {
+        return of(400, "other-scheme", "TLS mismatch", detail);
+    }
+
+    public static ProblemException badName(String detail) {
+        return of(400, "bad-name", "Invalid name", detail);
+    }
+
+    static ProblemException adminKeyRequired(String detail, AdminKey key) {
+        return of(401, "admin-key-required", "Admin key required", detail).naming(key);
+    }
+
+    /** The same problem, with the place of the admin key on the server's machine. */
+    ProblemException naming(AdminKey key) {
+        return key.file() == null
+                ? this
+                : new ProblemException(
+                        status,
+                        type,
+                        title,
+                        detail(),
+                        Map.of("keyFile", key.file().toString()));
+    }
+
+    /** The request has no credentials, or none that count. */
+    public static ProblemException signIn(String detail) {
+        return of(401, "sign-in-required", "Authentication required", detail);
+    }
+
+    /** The server knows who sent the request, and this identity is not allowed to do it. */
+    public static ProblemException notAllowed(String detail) {
+        return of(403, "not-allowed", "Permission denied", detail);
+    }
+
+    /** Somebody who has signed in gives a wrong old password. */
+    public static ProblemException wrongPassword(String detail) {
+        return of(403, "wrong-password", "Incorrect password", detail);
+    }
+
+    static ProblemException tooManyGuesses(String detail) {
+        return of(429, "too-many-guesses", "Too many failed sign-in attempts", detail);
+    }
+
+    public static ProblemException forbidden(String detail) {
+        return of(403, "forbidden", "Origin or host not allowed", detail);
+    }
+
+    public static ProblemException notFound(String detail) {
+        return of(404, "not-found", "Not found", detail);
+    }
+
+    public static ProblemException methodNotAllowed(String allowed) {
+        return of(
+                405,
+                "method-not-allowed",
+                "Method not allowed",
+                "this path supports only " + allowed + "; see /openapi.yaml");
+    }
+
+    public static ProblemException conflict(String detail) {
+        return of(409, "conflict", "Conflict with the current state", detail);
+    }
+
+    /** @param longestMs how long a token can live that this visitor makes */
+    public static ProblemException outlivesMaker(long longestMs) {
+        return new ProblemException(
+                409,
+                "conflict",
+                "Conflict with the current state",
+                "a token must not outlive the token that creates it; set \"expiresInMs\" to at most " + longestMs
+                        + ", or omit it",
+                Map.of("longestMs", longestMs));
+    }
+
+    /** @param holder who holds the lock, as lists of locks have him; null if it was given back just now */
+    public static ProblemException held(String detail, @Nullable JsonObject holder, int waiting) {
+        Map<String, Object> more =
+                holder == null ? Map.of("waiting", waiting) : Map.of("holder", holder, "waiting", waiting);
+        return new ProblemException(409, "held", "Lock is held", detail, more);
+    }
+
+    public static ProblemException wrongToken(String detail) {
+        return of(409, "wrong-token", "Fencing token mismatch", detail);
+    }
+
+    public static ProblemException leaseGone() {
+        return of(
+                410,
+                "lease-gone",
+                "Lease expired or revoked",
+                "the lease has expired, was revoked or never existed, and its locks are released. Create a new lease"
+                        + " and acquire the locks again");
+    }
+
+    public static ProblemException membersNotReady(String detail) {
+        return of(409, "members-not-ready", "Members not ready", detail);
+    }
+
+    public static ProblemException preconditionFailed(String detail, int presentVersion) {
+        return new ProblemException(
+                412, "version-mismatch", "Version mismatch", detail, Map.of("version", presentVersion));
+    }
+
+    public static ProblemException tooLarge(String detail) {
+        return of(413, "too-large", "Request body too large", detail);
+    }
+
+    static ProblemException unsupportedMediaType(String detail) {
+        return of(415, "unsupported-media-type", "Unsupported media type", detail);
+    }
+
+    static ProblemException notServing() {
+        return of(
+                503,
+                "not-serving",
+                "Server unavailable",
+                "the server has no leader or is still synchronizing; nothing was changed, so retry");
+    }
+
+    public static ProblemException overloaded(String detail) {
+        return of(503, "overloaded", "Server overloaded", detail);
+    }
+
+    static ProblemException outcomeUnknown() {
+        return of(
+                504,
+                "outcome-unknown",
+                "Outcome unknown",
+                "the write was accepted but not confirmed in time. It may have been committed or may still be"
+                        + " committed; read the current state before retrying");
+    }
+
+    /** @param cluster another one, which was asked */
+    public static ProblemException elsewhere(String cluster, int status, String type, String title, String detail) {
+        return new ProblemException(status, type, title, detail, Map.of("cluster", cluster));
+    }
+
+    private static ProblemException of(int status, String type, String title, String detail) {
+        return new ProblemException(status, type, title, detail, Map.of());
+    }
+
+    /** Whether trying again later may help. */
+    public boolean temporary() {
+        return status == 503;
+    }
+
+    public JsonObject toJson() {
+        JsonObject json = new JsonObject()
+                .put("type", TYPE_PREFIX + type)
+                .put("title", title)
+                .put("status", status)
+                .put("detail", detail());
+        more.forEach(json::put);
+        return json;
+    }
+}

@@ -1,0 +1,169 @@
+package io.latchkey.server.lock;
+
+import io.latchkey.server.common.WallClock;
+import io.latchkey.server.lock.LockStats.End;
+import io.latchkey.server.lock.LockStats.Histogram;
+import io.latchkey.server.lock.LockStats.Top;
+import io.latchkey.server.monitoring.PrometheusTextWriter;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Predicate;
+
+/**
+ * Figures of all locks at one moment. Figures that only rise are counted since the start of this server. Every server
+ * of the ensemble counts all locks, so the figures of two servers must not be added.
+ *
+ * @param inUse locks that somebody holds or waits for
+ * @param held holders; of a lock that readers share, all of them
+ * @param waiting those entries that wait
+ * @param contended locks that somebody waits for
+ * @param atOnce grants without a wait
+ * @param afterWait grants after a wait
+ * @param withdrawn waits that ended without a grant
+ * @param ended holds, by how they ended
+ * @param waits how long granted entries had waited, by the leader's clock
+ * @param holds how long the lock was held, by the leader's clock
+ * @param top the locks with the longest queues, the longest first
+ */
+public record LockStats(
+        int inUse,
+        long held,
+        long waiting,
+        int contended,
+        long atOnce,
+        long afterWait,
+        long withdrawn,
+        Map<End, Long> ended,
+        Histogram.Snapshot waits,
+        Histogram.Snapshot holds,
+        List<Top> top) {
+    /** The same for somebody who may know only some paths. */
+    public LockStats seen(Predicate<String> paths) {
+        List<Top> known = top.stream().filter(lock -> paths.test(lock.path())).toList();
+        return new LockStats(inUse, held, waiting, contended, atOnce, afterWait, withdrawn, ended, waits, holds, known);
+    }
+
+    /** Adds them as metrics. Clients can't make the number of samples grow. */
+    public void write(PrometheusTextWriter text, DeadlockRegistry.State deadlocks) {
+        text.gauge("latchkey_locks_in_use", "Locks that have a holder or a waiter.", inUse)
+                .gauge("latchkey_locks_held", "Lock holders. Each reader of a shared lock is counted.", held)
+                .gauge("latchkey_locks_waiting", "Lock requests that are waiting.", waiting)
+                .gauge("latchkey_locks_contended", "Locks that have at least one waiter.", contended);
+        long cycles = deadlocks.now().size();
+        text.gauge("latchkey_lock_deadlocks", "Current wait cycles, certain and possible.", cycles)
+                .counter("latchkey_lock_deadlocks_total", "Wait cycles since this server started.", deadlocks.total())
+                .gauge("latchkey_lock_certain_deadlocks", "Current cycles of blocked threads.", deadlocks.certain())
+                .counter(
+                        "latchkey_lock_certain_deadlocks_total",
+                        "Certain deadlocks since this server started.",
+                        deadlocks.certainTotal())
+                .gauge(
+                        "latchkey_lock_possible_deadlocks",
+                        "Current cycles of sessions that other threads may still resolve.",
+                        cycles - deadlocks.certain())
+                .gauge(
+                        "latchkey_lock_possible_deadlock_age_seconds",
+                        "Age of the oldest possible deadlock; 0 if there is none.",
+                        deadlocks.possibleAgeSeconds(WallClock.nowMs()));
+        String granted = "latchkey_lock_grants_total";
+        text.head(granted, "Lock grants since this server started.", "counter")
+                .sample(granted, Map.of("after", "nothing"), atOnce)
+                .sample(granted, Map.of("after", "wait"), afterWait);
+        text.counter(
+                "latchkey_lock_withdrawals_total", "Lock requests that left the queue without a grant.", withdrawn);
+        String how = "latchkey_lock_holds_ended_total";
+        text.head(
+                how,
+                "Ended lock holds by reason. Reasons other than released and session_closed mean that the lock was"
+                        + " lost.",
+                "counter");
+        for (End end : End.values()) {
+            long count = ended.getOrDefault(end, 0L);
+            text.sample(how, Map.of("how", end.name().toLowerCase(Locale.ROOT)), count);
+        }
+        histogram(text, "latchkey_lock_wait_seconds", "Time from requesting a lock until it was granted.", waits);
+        histogram(text, "latchkey_lock_hold_seconds", "Time for which locks were held.", holds);
+        String longest = "latchkey_lock_top_waiting";
+        text.head(longest, "Number of waiters for each of the ten most contended locks.", "gauge");
+        for (Top lock : top) {
+            text.sample(longest, Map.of("lock", lock.path()), lock.waiting());
+        }
+    }
+
+    private static void histogram(PrometheusTextWriter text, String name, String help, Histogram.Snapshot of) {
+        text.head(name, help, "histogram");
+        for (int i = 0; i < of.boundsSeconds().size(); i++) {
+            String bound = of.boundsSeconds().get(i).toString();
+            long upTo = of.cumulative().get(i);
+            text.sample(name + "_bucket", Map.of("le", bound), upTo);
+        }
+        text.sample(name + "_bucket", Map.of("le", "+Inf"), of.count())
+                .sample(name + "_sum", Map.of(), of.sumSeconds())
+                .sample(name + "_count", Map.of(), of.count());
+    }
+
+    /** How a hold ended. */
+    public enum End {
+        /** Its own session deleted the entry. */
+        RELEASED,
+        /** Its own session deleted the entry, and had written into it that the time limit of the hold was over. */
+        MAX_HOLD,
+        /** Its session was closed. */
+        SESSION_CLOSED,
+        /** Its session expired. */
+        SESSION_EXPIRED,
+        /** An administrator took it away with Latchkey's own command. */
+        FORCED,
+        /** Some other session deleted the entry. */
+        REMOVED
+    }
+
+    /** How many entries wait for one lock. */
+    public record Top(String path, int waiting) {}
+
+    /** The figures before any transaction was seen. */
+    static final LockStats NONE = new LockTracker().figures();
+
+    /** Counts durations by size. One thread writes; others read a {@link #snapshot}. */
+    static final class Histogram {
+        private static final List<Double> BOUNDS_SECONDS = List.of(
+                0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1.0, 2.5, 5.0, 10.0, 30.0, 60.0, 300.0,
+                3600.0);
+
+        private final long[] counts = new long[BOUNDS_SECONDS.size() + 1];
+        private long sumMs;
+
+        /**
+         * The counts at one moment.
+         *
+         * @param boundsSeconds upper bounds, rising
+         * @param cumulative how many values were at or below each bound
+         * @param count the number of all values
+         */
+        public record Snapshot(List<Double> boundsSeconds, List<Long> cumulative, long count, double sumSeconds) {}
+
+        /** Counts a duration. One below 0 counts as 0: it comes from a clock that was set back. */
+        void record(long ms) {
+            long counted = Math.max(0, ms);
+            int i = 0;
+            while (i < BOUNDS_SECONDS.size() && counted > BOUNDS_SECONDS.get(i) * 1_000) {
+                i++;
+            }
+            counts[i]++;
+            sumMs += counted;
+        }
+
+        Snapshot snapshot() {
+            Long[] cumulative = new Long[BOUNDS_SECONDS.size()];
+            long sum = 0;
+            for (int i = 0; i < cumulative.length; i++) {
+                sum += counts[i];
+                cumulative[i] = sum;
+            }
+            return new Snapshot(
+                    BOUNDS_SECONDS, List.of(cumulative), Arrays.stream(counts).sum(), sumMs / 1_000.0);
+        }
+    }
+}

@@ -1,0 +1,98 @@
+package io.latchkey.server.membership;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Gathers the lines about servers from ZooKeeper's configuration: {@code server.N}, {@code weight.N}, {@code group.N}.
+ * Weights count as in one group of ZooKeeper. Several groups would make another kind of quorum, and are refused.
+ */
+public final class ZooCfgServerParser {
+    private static final String SERVER = "server.";
+    private static final String WEIGHT = "weight.";
+    private static final String GROUP = "group.";
+
+    private final SortedMap<Integer, MemberSpec> servers = new TreeMap<>();
+    private final SortedMap<Integer, Integer> weights = new TreeMap<>();
+    private final List<SortedSet<Integer>> groups = new ArrayList<>();
+
+    /** Whether a key is about servers. */
+    public static boolean concerns(String key) {
+        return key.startsWith(SERVER) || key.startsWith(WEIGHT) || key.startsWith(GROUP);
+    }
+
+    /**
+     * Takes a line.
+     *
+     * @throws IllegalArgumentException with a message that says what is right
+     */
+    public void read(String key, String value) {
+        if (key.startsWith(SERVER)) {
+            servers.put(
+                    number(key.substring(SERVER.length()), "an ID from 1 to 254 after \"server.\""),
+                    MemberSpec.ofZooKeeper(value));
+        } else if (key.startsWith(WEIGHT)) {
+            weights.put(
+                    number(key.substring(WEIGHT.length()), "an ID from 1 to 254 after \"weight.\""),
+                    number(value, "an integer weight"));
+        } else {
+            SortedSet<Integer> group = new TreeSet<>();
+            for (String id : value.split("\\s*:\\s*", -1)) {
+                group.add(number(id, "colon-separated server IDs"));
+            }
+            groups.add(group);
+        }
+    }
+
+    private static int number(String text, String expected) {
+        try {
+            return Integer.parseInt(text.strip());
+        } catch (NumberFormatException e) {
+            throw new IllegalArgumentException("expected " + expected + ", but found \"" + text + "\"", e);
+        }
+    }
+
+    /**
+     * All servers, with their weights.
+     *
+     * @throws IllegalArgumentException if the servers are in several groups, or if a weight belongs to no server
+     */
+    public SortedMap<Integer, MemberSpec> servers() {
+        if (groups.size() > 1) {
+            throw new IllegalArgumentException(
+                    "multiple server groups are not supported; use one group that contains all voters, with weights");
+        }
+        SortedSet<Integer> voters = new TreeSet<>();
+        servers.forEach((id, server) -> {
+            if (!server.observer()) {
+                voters.add(id);
+            }
+        });
+        if (!groups.isEmpty() && !groups.get(0).containsAll(voters)) {
+            throw new IllegalArgumentException("group " + groups.get(0) + " must contain all voters: " + voters);
+        }
+        SortedMap<Integer, MemberSpec> weighed = new TreeMap<>(servers);
+        for (Map.Entry<Integer, Integer> weight : weights.entrySet()) {
+            MemberSpec server = weighed.get(weight.getKey());
+            if (server == null) {
+                throw new IllegalArgumentException("weight." + weight.getKey() + " refers to an unknown server");
+            }
+            if (!server.observer()) {
+                weighed.put(weight.getKey(), server.weighing(weight.getValue()));
+            }
+        }
+        return weighed;
+    }
+
+    /** Adds the lines of another file. Where both files tell of the same server, the other file counts. */
+    public void add(ZooCfgServerParser other) {
+        servers.putAll(other.servers);
+        weights.putAll(other.weights);
+        groups.addAll(other.groups);
+    }
+}

@@ -1,0 +1,14 @@
+package io.latchkey.server.replica;
+
+/** The server has too much work queued and did not accept the request. A later retry may succeed. */
+public final class OverloadedException extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    OverloadedException() {
+        this("too many writes are in progress");
+    }
+
+    public OverloadedException(String message) {
+        super(message, null, false, false);
+    }
+}

@@ -1,0 +1,55 @@
+package io.latchkey.server.replica;
+
+import io.latchkey.protocol.HistoryKeyEncoder;
+import io.latchkey.zab.tree.Request;
+import java.util.List;
+
+/**
+ * A path under {@code /latchkey} and the permission that governs it. Unlisted paths require permission on the server.
+ *
+ * @param path the root of the reserved subtree
+ */
+public record ReservedPath(String path, By judgedBy) {
+    public static final String DELETED_KEYS = "/latchkey/deleted";
+    public static final String NAMESPACE_SETTINGS = "/latchkey/namespaces";
+    public static final String DRAFTS = "/latchkey/drafts";
+    public static final String RELEASES = "/latchkey/releases";
+    public static final String GRAY_RELEASES = "/latchkey/gray";
+    public static final String REMOVED_NAMESPACES = "/latchkey/removed";
+    public static final String FORCED_RELEASES = "/latchkey/forced-releases";
+    public static final String DEADLOCKS = "/latchkey/deadlocks";
+    public static final String BACKUP = "/latchkey/backup";
+    public static final String ACCESS = "/latchkey/access";
+
+    /** Every path under {@code /latchkey} at which the server stores data. */
+    public static final List<ReservedPath> ALL = List.of(
+            new ReservedPath(HistoryKeyEncoder.ROOT, By.KEY),
+            new ReservedPath(DELETED_KEYS, By.NAMESPACE),
+            new ReservedPath(NAMESPACE_SETTINGS, By.NAMESPACE),
+            new ReservedPath(DRAFTS, By.KEY),
+            new ReservedPath(RELEASES, By.NAMESPACE),
+            new ReservedPath(GRAY_RELEASES, By.NAMESPACE),
+            new ReservedPath(REMOVED_NAMESPACES, By.NAMESPACE),
+            new ReservedPath(FORCED_RELEASES, By.LOCKS),
+            new ReservedPath(DEADLOCKS, By.LOCKS),
+            new ReservedPath(BACKUP, By.SERVER),
+            new ReservedPath(ACCESS, By.SERVER),
+            new ReservedPath(Request.StoreMembers.PATH, By.SERVER));
+
+    /** Whose rights count. */
+    public enum By {
+        /** Those for the key that the second level below names, as in its history; the first is its namespace. */
+        KEY,
+        /** Those for the namespace that the first level below names, and for all of its keys what lies deeper. */
+        NAMESPACE,
+        /** Those for all locks. */
+        LOCKS,
+        SERVER
+    }
+
+    /** @param name a path without the slash in front */
+    public boolean covers(String name) {
+        int length = path.length() - 1;
+        return name.regionMatches(0, path, 1, length) && (name.length() == length || name.charAt(length) == '/');
+    }
+}

@@ -1,0 +1,322 @@
+package io.latchkey.server.security.authz;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import io.latchkey.server.replica.ReservedPath;
+import io.latchkey.zab.tree.DataTree;
+import io.latchkey.zab.tree.Request;
+import io.latchkey.zab.tree.ZNode;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Where the tree keeps users, roles and tokens, and how: as JSON. Unknown fields are ignored, since servers of several
+ * releases may run together.
+ */
+public final class AccessStore {
+    /** The version of this node changes with everything below it. */
+    public static final String ROOT = ReservedPath.ACCESS;
+
+    private static final String ABOVE_ROOT = "/latchkey";
+
+    /** Whether no client may read what is at this path, whoever it is. */
+    public static boolean isSecret(String path) {
+        return path.equals(ROOT) || path.startsWith(ROOT + "/");
+    }
+
+    public static final String USERS = ROOT + "/users";
+    public static final String ROLES = ROOT + "/roles";
+    /** The parent of all tokens, which applications and {@code latchkey login} use. */
+    public static final String TOKENS = ROOT + "/tokens";
+    /** The parent of all sign-ins of browsers. */
+    public static final String SESSIONS = ROOT + "/sessions";
+
+    private static final String RULES = "rules";
+    /**
+     * Rules for elections. Servers of earlier releases ignore this field, so there nobody may do what these allow;
+     * among the others they could not read them.
+     */
+    private static final String CANDIDATES = "candidates";
+
+    /**
+     * Parsed roles by the identity of their immutable znode. Without it, each change to a user, role or token would
+     * parse the rules of all roles again on every event loop.
+     */
+    private static final Cache<ZNode, Role> PARSED_ROLES =
+            Caffeine.newBuilder().weakKeys().executor(Runnable::run).build();
+
+    private @Nullable ZNode aboveRoot;
+    private @Nullable ZNode root;
+    private List<ZNode> sources = List.of();
+    private AccessPolicy rights = AccessPolicy.OPEN;
+
+    /** The rights in that tree; read anew only when they have changed. One thread at a time. */
+    public AccessPolicy of(DataTree tree) {
+        ZNode above = tree.node(ABOVE_ROOT);
+        if (above == aboveRoot) { // as with most writes, each of which asks
+            return rights;
+        }
+        aboveRoot = above;
+        ZNode now = tree.node(ROOT);
+        if (now != root) { // there changes more than the rights
+            root = now;
+            List<ZNode> before = sources;
+            sources = sources(tree);
+            rights = sources.equals(before) ? rights : read(tree);
+        }
+        return rights;
+    }
+
+    /** What the rights are read from: a tree shares unchanged nodes with the tree before it. */
+    private static List<ZNode> sources(DataTree tree) {
+        return Stream.of(USERS, ROLES, TOKENS, OidcAccounts.PATH)
+                .map(tree::node)
+                .filter(Objects::nonNull)
+                .toList();
+    }
+
+    public static AccessPolicy read(DataTree tree) {
+        Map<String, User> users = all(tree, USERS, AccessStore::user);
+        OidcAccounts.join(tree, users);
+        return new AccessPolicy(users, roles(tree), all(tree, TOKENS, AccessStore::token));
+    }
+
+    private static Map<String, Role> roles(DataTree tree) {
+        Map<String, Role> roles = new HashMap<>();
+        ZNode parent = tree.node(ROLES);
+        if (parent != null) {
+            for (String name : parent.childNames()) {
+                ZNode node = parent.child(name);
+                if (node != null && node.data() != null) {
+                    roles.put(name, PARSED_ROLES.get(node, key -> role(name, Objects.requireNonNull(json(key)))));
+                }
+            }
+        }
+        return roles;
+    }
+
+    private static <T> Map<String, T> all(DataTree tree, String path, BiFunction<String, JsonObject, T> reader) {
+        Map<String, T> all = new HashMap<>();
+        ZNode parent = tree.node(path);
+        if (parent != null) {
+            for (String name : parent.childNames()) {
+                JsonObject json = json(parent.child(name));
+                if (json != null) {
+                    all.put(name, reader.apply(name, json));
+                }
+            }
+        }
+        return all;
+    }
+
+    /** What a node has; null if it has nothing. */
+    public static @Nullable JsonObject json(@Nullable ZNode node) {
+        byte[] data = node == null ? null : node.data();
+        return data == null ? null : new JsonObject(Buffer.buffer(data));
+    }
+
+    /** How often a user was set, 0 if there is none: by that a change says what its author has seen. */
+    public static int versionOfUser(DataTree tree, String name) {
+        return version(tree, USERS, name);
+    }
+
+    /** The same of a role; 0 also for one that comes with the server and was never set. */
+    public static int versionOfRole(DataTree tree, String name) {
+        return version(tree, ROLES, name);
+    }
+
+    private static int version(DataTree tree, String parent, String name) {
+        ZNode node = tree.node(parent + "/" + name);
+        return node == null ? 0 : node.stat().version() + 1;
+    }
+
+    private static User user(String name, JsonObject json) {
+        return new User(
+                name,
+                json.getString("password"),
+                saslSecret(json),
+                texts(json, "roles"),
+                json.getBoolean("disabled", false),
+                json.getInteger("signedOut", 0),
+                null);
+    }
+
+    /** The second hash has a field of its own, since earlier releases expect one in the first. */
+    private static @Nullable String saslSecret(JsonObject json) {
+        String narrow = json.getString("saslNarrow");
+        return narrow == null ? json.getString("sasl") : json.getString("sasl") + " " + narrow;
+    }
+
+    private static Role role(String name, JsonObject json) {
+        return new Role(
+                name,
+                Stream.of(RULES, CANDIDATES)
+                        .flatMap(field -> texts(json, field).stream())
+                        .flatMap(AccessStore::rule)
+                        .toList());
+    }
+
+    /** A rule of a later release allows nothing here. */
+    private static Stream<Permission> rule(String text) {
+        try {
+            return Stream.of(Permission.parse(text));
+        } catch (IllegalArgumentException e) {
+            return Stream.empty();
+        }
+    }
+
+    private static Token token(String id, JsonObject json) {
+        String madeBy = json.getString("madeBy", "");
+        return new Token(
+                id,
+                json.getString("name", ""),
+                json.getString("user", ""),
+                json.getString("hash", ""),
+                texts(json, "roles"),
+                madeBy,
+                json.getString("source", sourceIn(madeBy)),
+                json.getLong("madeMs", 0L),
+                json.getLong("expiresMs", 0L),
+                json.getBoolean("ended", false));
+    }
+
+    /** Earlier releases write only who has made a token. */
+    private static String sourceIn(String madeBy) {
+        String token = Identity.token("").toString();
+        return madeBy.startsWith(token) ? madeBy.substring(token.length()) : "";
+    }
+
+    static List<String> texts(JsonObject json, String field) {
+        return json.getJsonArray(field, new JsonArray()).stream()
+                .map(String::valueOf)
+                .toList();
+    }
+
+    public static byte[] encode(User user) {
+        String[] secret = user.saslSecret() == null ? null : user.saslSecret().split(" ", 2);
+        return bytes(new JsonObject()
+                .put("password", user.password())
+                .put("sasl", secret == null ? null : secret[0])
+                .put("saslNarrow", secret == null || secret.length == 1 ? null : secret[1])
+                .put("roles", new JsonArray(user.roles()))
+                .put("disabled", user.disabled())
+                .put("signedOut", user.signedOut()));
+    }
+
+    public static byte[] encode(Role role) {
+        return bytes(new JsonObject().put(RULES, rules(role, false)).put(CANDIDATES, rules(role, true)));
+    }
+
+    private static JsonArray rules(Role role, boolean forCandidates) {
+        return new JsonArray(role.rules().stream()
+                .filter(rule -> rule.isForCandidates() == forCandidates)
+                .map(Permission::toString)
+                .toList());
+    }
+
+    public static byte[] encode(Token token) {
+        return bytes(new JsonObject()
+                .put("name", token.name())
+                .put("user", token.user())
+                .put("hash", token.hash())
+                .put("roles", new JsonArray(token.roles()))
+                .put("madeBy", token.madeBy())
+                .put("source", token.source())
+                .put("madeMs", token.madeMs())
+                .put("expiresMs", token.expiresMs())
+                .put("ended", token.ended()));
+    }
+
+    public static byte[] encode(LoginSession session) {
+        return bytes(new JsonObject()
+                .put("user", session.user())
+                .put("password", session.passwordMark())
+                .put("untilMs", session.untilMs())
+                .put("idles", session.idles()));
+    }
+
+    /** The node above the sign-ins of browsers. It changes when one begins or ends; null if there was none yet. */
+    public static @Nullable ZNode sessions(DataTree tree) {
+        return tree.node(ROOT) == null ? null : tree.node(SESSIONS);
+    }
+
+    /** The proof that this secret of a browser gives; null if the session is over, or a new password has ended it. */
+    public static @Nullable Authentication session(DataTree tree, String secret, AccessPolicy rights) {
+        String name = TokenFormat.hash(secret);
+        LoginSession session = session(tree.node(SESSIONS + "/" + name));
+        return session != null && hasSession(tree, name, rights)
+                ? new Authentication(Identity.user(session.user()), Authentication.Means.SESSION, name)
+                : null;
+    }
+
+    /** Whether there is a session of that name that still counts. */
+    static boolean hasSession(DataTree tree, String name, AccessPolicy rights) {
+        LoginSession session = session(tree.node(SESSIONS + "/" + name));
+        User user = session == null ? null : rights.user(session.user());
+        return session != null && user != null && !user.disabled() && session.isOf(user);
+    }
+
+    private static @Nullable LoginSession session(@Nullable ZNode node) {
+        JsonObject json = json(node);
+        return json == null
+                ? null
+                : new LoginSession(
+                        json.getString("user", ""),
+                        json.getString("password", ""),
+                        json.getLong("untilMs", 0L),
+                        json.getBoolean("idles", false));
+    }
+
+    /** The request that marks a session as used, so that it does not end as idle; null if there is no such session. */
+    public static @Nullable Request use(DataTree tree, String name) {
+        ZNode node = tree.node(SESSIONS + "/" + name);
+        return node == null ? null : new Request.SetData(SESSIONS + "/" + name, node.data(), Request.ANY_VERSION);
+    }
+
+    /** Those whose time is over, some of them at a time. */
+    public static List<String> overdueSessions(DataTree tree, long nowMs, long idleMs, int max) {
+        return sessionPaths(tree)
+                .filter(path -> isOverdue(tree.node(path), nowMs, idleMs))
+                .limit(max)
+                .toList();
+    }
+
+    /** Whose session is at that path; null if there is none. */
+    public static @Nullable String userOfSession(DataTree tree, String path) {
+        LoginSession session = path.startsWith(SESSIONS + "/") ? session(tree.node(path)) : null;
+        return session == null ? null : session.user();
+    }
+
+    public static List<String> sessionsOf(DataTree tree, String user) {
+        return sessionPaths(tree)
+                .filter(path -> user.equals(userOfSession(tree, path)))
+                .toList();
+    }
+
+    private static Stream<String> sessionPaths(DataTree tree) {
+        ZNode parent = tree.node(SESSIONS);
+        Collection<String> names = parent == null ? List.of() : parent.childNames();
+        return names.stream().map(name -> SESSIONS + "/" + name);
+    }
+
+    private static boolean isOverdue(@Nullable ZNode node, long nowMs, long idleMs) {
+        LoginSession session = session(node);
+        return node != null
+                && session != null
+                && (nowMs >= session.untilMs()
+                        || (idleMs > 0 && session.idles() && nowMs - node.stat().mtime() >= idleMs));
+    }
+
+    public static byte[] bytes(JsonObject json) {
+        return json.toBuffer().getBytes();
+    }
+}

@@ -1,0 +1,68 @@
+package io.latchkey.server.security.authz;
+
+import io.latchkey.protocol.EntryName;
+import io.latchkey.protocol.ZPath;
+import io.latchkey.zab.tree.DataTree;
+import io.latchkey.zab.tree.NodeKind;
+import io.latchkey.zab.tree.Request;
+import io.latchkey.zab.tree.ZNode;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * What somebody may write who may take part in an election and nothing more: he joins at the end of the queue, leaves
+ * it, and says something while he leads. So he can neither remove another candidate nor get before him.
+ */
+final class ElectionWritePolicy {
+    private ElectionWritePolicy() {}
+
+    /**
+     * Whether rules for elections allow the op.
+     *
+     * @param path of the op
+     * @param sessionId of the client that wants it
+     */
+    static boolean allows(AccessPolicy rights, Identity who, DataTree before, Request op, String path, long sessionId) {
+        if (op instanceof Request.Create create) {
+            return create.mode().kind() == NodeKind.EPHEMERAL
+                    ? mayStand(rights, who, ZPath.parent(path)) && isLast(before, create)
+                    : mayMakeQueue(rights, who, path);
+        } else if (op instanceof Request.Delete) {
+            return mayStand(rights, who, ZPath.parent(path)) && isOwn(before, path, sessionId);
+        } else if (op instanceof Request.SetData) {
+            return (mayStand(rights, who, path) && leads(before, path, sessionId))
+                    || (mayStand(rights, who, ZPath.parent(path)) && isOwn(before, path, sessionId));
+        }
+        return false;
+    }
+
+    private static boolean mayMakeQueue(AccessPolicy rights, Identity who, String path) {
+        Resource election = Resource.electionAt(path);
+        return election != null
+                && EntryName.parse(ZPath.name(path)) == null // it would stand in the queue for ever
+                && rights.reachesForClient(who, Action.LOCK, election);
+    }
+
+    private static boolean mayStand(AccessPolicy rights, Identity who, String queue) {
+        Resource election = Resource.electionAt(queue);
+        return election != null && rights.allowsClient(who, Action.LOCK, election);
+    }
+
+    /** Whether the name has the number that the server gives next. With a lower one it would be before others. */
+    private static boolean isLast(DataTree before, Request.Create entry) {
+        ZNode queue = before.node(ZPath.parent(entry.path()));
+        return entry.mode().sequential()
+                || (queue != null
+                        && entry.path().endsWith(String.format(Locale.ROOT, "%010d", (int) queue.createCount())));
+    }
+
+    private static boolean isOwn(DataTree before, String path, long sessionId) {
+        ZNode node = before.node(path);
+        return node != null && sessionId != 0 && node.owner() == sessionId;
+    }
+
+    private static boolean leads(DataTree before, String queue, long sessionId) {
+        List<String> first = before.queue(queue).first(1);
+        return !first.isEmpty() && isOwn(before, ZPath.child(queue, first.get(0)), sessionId);
+    }
+}

@@ -1,0 +1,82 @@
+package io.latchkey.server.security.authz;
+
+import io.latchkey.protocol.ZPath;
+import io.latchkey.server.security.authz.ReadScope.Sight;
+import io.latchkey.zab.tree.Stat;
+import io.latchkey.zab.tree.ZNode;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+
+/**
+ * What somebody is told of a node that may be seen: lists and numbers of children without those that may not, and of a
+ * folder on the way to something only what its being there tells. The same by HTTP and by the client port.
+ */
+public final class NodeVisibilityFilter {
+    private NodeVisibilityFilter() {}
+
+    /** The children that may be seen. */
+    public static Collection<String> childNames(ReadScope scope, String path, ZNode node) {
+        return seen(scope, path, node.childNames());
+    }
+
+    /** @param names of children */
+    public static Collection<String> seen(ReadScope scope, String path, Collection<String> names) {
+        if (isWhole(scope, path)) {
+            return names;
+        }
+        List<String> seen = new ArrayList<>();
+        for (String name : names) {
+            if (scope.of(ZPath.child(path, name)) != Sight.NOTHING) {
+                seen.add(name);
+            }
+        }
+        return seen;
+    }
+
+    /** Whether everything below may be seen too. */
+    private static boolean isWhole(ReadScope scope, String path) {
+        return scope == ReadScope.ALL || (!ReadScope.isAboveAll(path) && scope.of(path) == Sight.ALL);
+    }
+
+    /**
+     * The Stat that goes with that list. That of a folder on the way to something never changes: otherwise it would
+     * tell of the value there, and of children that may not be seen.
+     */
+    public static Stat stat(ReadScope scope, String path, ZNode node) {
+        Stat stat = node.stat();
+        if (isWhole(scope, path)) {
+            return stat;
+        }
+        int children = childNames(scope, path, node).size();
+        if (scope.of(path) == Sight.ALL) {
+            return stat.withChildren(stat.cversion(), children);
+        }
+        return new Stat(stat.czxid(), stat.czxid(), stat.ctime(), stat.ctime(), 0, 0, 0, 0, 0, children, stat.czxid());
+    }
+
+    /** How many nodes below this one may be seen. */
+    public static int countBelow(ReadScope scope, String path, ZNode node) {
+        int count = 0;
+        for (String name : childNames(scope, path, node)) {
+            ZNode child = node.child(name);
+            if (child != null) {
+                String at = ZPath.child(path, name);
+                count += 1 + (isWhole(scope, at) ? allBelow(child) : countBelow(scope, at, child));
+            }
+        }
+        return count;
+    }
+
+    /** How many nodes lie below this one. */
+    public static int allBelow(ZNode top) {
+        List<ZNode> left = new ArrayList<>(List.of(top));
+        int count = 0;
+        while (!left.isEmpty()) {
+            ZNode at = left.remove(left.size() - 1);
+            count += at.childCount();
+            at.forEachParent(left::add);
+        }
+        return count;
+    }
+}

@@ -1,0 +1,82 @@
+package io.latchkey.server.security.authz;
+
+import static java.util.Objects.requireNonNullElse;
+
+import io.latchkey.zab.tree.Caller;
+import io.latchkey.zab.tree.Id;
+import java.util.List;
+
+/**
+ * In whose name a request is submitted, and by which way it came. This travels with the request to the leader, as ids
+ * of its {@link Caller} that no client can prove.
+ *
+ * @param who as proved
+ * @param door {@link #HTTP}, {@link #CLIENT_PORT} or {@code server}; the origin says it more exactly
+ */
+public record RequestAttribution(String who, String door, RequestOrigin origin) {
+    /** The way of requests from the HTTP API and the admin UI. */
+    public static final String HTTP = "http";
+
+    public static final String CLIENT_PORT = "client port";
+    /** What a server does by itself. */
+    public static final RequestAttribution SERVER = new RequestAttribution("server", "", "server");
+
+    /** Scheme of the id of somebody who has signed in. */
+    public static final String USER = "latchkey";
+    /** Scheme of the ID of an application that authenticated with an access token. */
+    public static final String TOKEN = "latchkey-token";
+
+    private static final String IP = "ip";
+
+    public RequestAttribution(String who, String address, String door) {
+        this(who, door, new RequestOrigin(address, "", ""));
+    }
+
+    public String address() {
+        return origin.address();
+    }
+
+    /** The same for somebody who has only just proved who he is. */
+    public RequestAttribution by(String name) {
+        return new RequestAttribution(name, door, origin);
+    }
+
+    /** A caller to whom no ACL applies. The server has checked the rights before. */
+    public Caller caller() {
+        return addOrigin(new Caller(List.of(new Id(USER, who)), true));
+    }
+
+    /** Adds the request's origin for the audit log, without changing what the caller is permitted to do. */
+    public Caller addOrigin(Caller caller) {
+        return RequestMetadata.ofOrigin(address(), door, origin.way(), origin.saysInShort())
+                .addTo(caller);
+    }
+
+    public static RequestAttribution of(Caller caller) {
+        String token = find(caller, TOKEN, "");
+        String who = find(caller, USER, token.isEmpty() ? "nobody" : "token " + token);
+        if (caller.ids().isEmpty()) {
+            return SERVER;
+        }
+        RequestMetadata metadata = RequestMetadata.of(caller);
+        String door = requireNonNullElse(metadata.port(), CLIENT_PORT);
+        boolean client = door.equals(CLIENT_PORT);
+        return new RequestAttribution(
+                who.isEmpty() ? Identity.ADMIN_KEY.toString() : who, // the only identity without a name
+                door,
+                new RequestOrigin(
+                        requireNonNullElse(metadata.address(), find(caller, IP, "")),
+                        requireNonNullElse(metadata.channel(), client ? CLIENT_PORT : ""),
+                        client ? claimed(caller, who) : requireNonNullElse(metadata.clientInfo(), "")));
+    }
+
+    /** The name by which a client wants to be known to ACLs: it need not be that of a user. */
+    private static String claimed(Caller caller, String who) {
+        String name = find(caller, "digest", "").replaceFirst(":.*", "");
+        return name.isEmpty() || name.equals(who) ? "" : "digest " + name;
+    }
+
+    private static String find(Caller caller, String scheme, String otherwise) {
+        return requireNonNullElse(RequestMetadata.find(caller, scheme), otherwise);
+    }
+}

@@ -1,0 +1,66 @@
+package io.latchkey.server.security.authz;
+
+import io.latchkey.protocol.Sha256;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.SecureRandom;
+import java.util.Base64;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The text of a token, {@code lk_ID_SECRETCHECK}: programs that scan for secrets find it by its beginning, and its last
+ * six characters reveal a typing error. Everybody who has the text is let in, so the server keeps only its hash.
+ */
+public record TokenFormat(String id, String text) {
+    private static final Pattern FORM = Pattern.compile("lk_([a-z2-7]{8})_([A-Za-z0-9_-]{43})([A-Za-z0-9_-]{6})");
+    private static final String ID_LETTERS = "abcdefghijklmnopqrstuvwxyz234567";
+    private static final int ID_LENGTH = 8;
+    private static final int SECRET_BYTES = 32;
+    private static final int CHECK_LENGTH = 6;
+
+    public static TokenFormat make(SecureRandom random) {
+        StringBuilder id = new StringBuilder();
+        for (int i = 0; i < ID_LENGTH; i++) {
+            id.append(ID_LETTERS.charAt(random.nextInt(ID_LETTERS.length())));
+        }
+        String body = id + "_" + secret(random);
+        return new TokenFormat(id.toString(), "lk_" + body + check(body));
+    }
+
+    /** A secret of 256 bits, in characters that headers and cookies can carry. */
+    public static String secret(SecureRandom random) {
+        byte[] secret = new byte[SECRET_BYTES];
+        random.nextBytes(secret);
+        return Base64.getUrlEncoder().withoutPadding().encodeToString(secret);
+    }
+
+    /** Null if this can't be a token. */
+    public static @Nullable TokenFormat parse(String text) {
+        Matcher form = FORM.matcher(text);
+        return form.matches() && check(form.group(1) + "_" + form.group(2)).equals(form.group(3))
+                ? new TokenFormat(form.group(1), text)
+                : null;
+    }
+
+    /** The hash by which a secret of this length is recognized. A slow hash is not needed for it. */
+    public static String hash(String secret) {
+        return Base64.getUrlEncoder().withoutPadding().encodeToString(Sha256.of(secret));
+    }
+
+    boolean hasHash(String hash) {
+        return MessageDigest.isEqual(
+                hash(text).getBytes(StandardCharsets.US_ASCII), hash.getBytes(StandardCharsets.US_ASCII));
+    }
+
+    private static String check(String body) {
+        return hash(body).substring(0, CHECK_LENGTH);
+    }
+
+    /** Leaves out the secret, which must not reach a log. */
+    @Override
+    public String toString() {
+        return "token " + id;
+    }
+}

@@ -1,0 +1,79 @@
+package io.latchkey.server.security.oidc;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Which groups of the provider have which roles here.
+ *
+ * @param roles of each group
+ */
+public record GroupRoleMapping(Map<String, Set<String>> roles) {
+    /** A group in quotes, or without commas, and its role; what follows the last equals sign. */
+    private static final Pattern ENTRY = Pattern.compile(
+            "(?:\"((?:[^\"]|\"\")*+)\"|([^\",\\r\\n][^,\\r\\n]*?))\\s*=\\s*([^\",=\\r\\n]*?)\\s*(?:[,\\r\\n]|$)");
+
+    private static final Pattern GAP = Pattern.compile("[\\s,]*+");
+    /** How parts of a directory's name begin, which has commas itself. */
+    private static final Set<String> PART_OF_A_NAME = Set.of("cn", "ou", "o", "dc", "c", "l", "uid");
+
+    public GroupRoleMapping {
+        Map<String, Set<String>> copy = new LinkedHashMap<>();
+        roles.forEach((group, its) -> copy.put(plain(group), Set.copyOf(its)));
+        roles = Map.copyOf(copy);
+    }
+
+    /**
+     * Reads {@code developers=editor, "CN=ops,OU=groups,DC=company"=admin}.
+     *
+     * @throws IllegalArgumentException if it is written otherwise; the message says where
+     */
+    public static GroupRoleMapping parse(String text) {
+        Map<String, Set<String>> roles = new LinkedHashMap<>();
+        Matcher entry = ENTRY.matcher(text);
+        for (int at = gap(text, 0); at < text.length(); at = gap(text, entry.end())) {
+            entry.region(at, text.length());
+            if (!entry.lookingAt() || entry.group(3).isEmpty()) {
+                String rest = text.substring(at).lines().findFirst().orElse("").strip();
+                throw new IllegalArgumentException("'" + rest + "' must start with GROUP=ROLE");
+            }
+            String quoted = entry.group(1);
+            String group = quoted == null ? entry.group(2) : quoted.replace("\"\"", "\"");
+            if (quoted == null && PART_OF_A_NAME.contains(group.toLowerCase(Locale.ROOT))) {
+                throw new IllegalArgumentException(
+                        "a group name that contains commas must be quoted, as in \"CN=ops,OU=groups,DC=company\"=admin, but"
+                                + " found " + entry.group().strip());
+            }
+            roles.computeIfAbsent(group, name -> new LinkedHashSet<>()).add(entry.group(3));
+        }
+        return new GroupRoleMapping(roles);
+    }
+
+    private static int gap(String text, int from) {
+        Matcher gap = GAP.matcher(text).region(from, text.length());
+        return gap.lookingAt() ? gap.end() : from;
+    }
+
+    /** What somebody may be here who is in these groups. */
+    List<String> of(Collection<String> groups) {
+        Set<String> found = new LinkedHashSet<>();
+        groups.forEach(group -> found.addAll(roles.getOrDefault(plain(group), Set.of())));
+        return new ArrayList<>(found);
+    }
+
+    /**
+     * Keycloak tells the path of a group, as {@code /developers} or {@code /company/ops}. Only the first slash may be
+     * left out: who may make groups somewhere below must not get the roles of one above.
+     */
+    private static String plain(String group) {
+        return group.startsWith("/") ? group.substring(1) : group;
+    }
+}

@@ -1,0 +1,256 @@
+package io.latchkey.server.security.oidc;
+
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds name and groups of somebody who has signed in. Many providers have them in the identity token; others tell them
+ * only when they are asked for, or in the token that comes along.
+ */
+record OidcIdentityResolver(
+        String issuer,
+        OidcConfig.People people,
+        OidcHttpClient http,
+        OidcDiscoveryMetadata provider,
+        JwtVerifier tokens) {
+    private static final String USUAL_NAME = "preferred_username";
+    /** As long as an e-mail address can be. */
+    private static final int NAME_MAX = 254;
+    /** Where AD FS and others have the name of a person. Names need not be unique: the subject tells who it is. */
+    private static final List<String> OTHER_NAMES = List.of("upn", "email", "unique_name");
+
+    /**
+     * @param identity what the identity token says
+     * @param accessToken with which more can be asked for; null if none has come
+     */
+    OidcProvider.Person find(Map<String, Object> identity, @Nullable String accessToken) throws OidcProvider.Refused {
+        String subject = String.valueOf(identity.get("sub"));
+        Claims claims = new Claims(List.of(identity));
+        String place = GroupOverage.place(claims, people.groupsClaim());
+        if (accessToken != null) {
+            if (place != null) {
+                claims = claims.and(GroupOverage.ask(http, place, accessToken, people.groupsClaim()));
+            }
+            if (name(claims) == null || claims.find(people.groupsClaim()) == null) {
+                claims = claims.and(userInfo(accessToken, subject));
+            }
+            if (claims.find(people.groupsClaim()) == null) {
+                claims = claims.and(tokens.more(accessToken, subject));
+            }
+        }
+        String name = name(claims);
+        if (name == null) {
+            throw OidcProvider.Refused.setUpWrongly("the identity provider did not return the claim '"
+                    + people.nameClaim() + "' (http.oidcNameClaim); available claims: " + claims.names());
+        }
+        // the address stays the same for people who were here before; of several companies, each has its own people
+        String of = provider.issuers().several() ? String.valueOf(identity.get("iss")) : issuer;
+        List<String> groups = claims.groups(people.groupsClaim());
+        OidcProvider.Person person = new OidcProvider.Person(
+                of, subject, name, names(claims, name), people.roles().of(groups));
+        if (person.roles().isEmpty()) {
+            throw noRole(person, groups, claims);
+        }
+        return person;
+    }
+
+    private @Nullable String name(Claims claims) {
+        String name = claims.text(people.nameClaim());
+        if (name == null && people.nameClaim().equals(USUAL_NAME)) {
+            for (String other : OTHER_NAMES) {
+                name = name == null ? claims.text(other) : name;
+            }
+        }
+        return name;
+    }
+
+    /** By which other users are recognized as the same person. */
+    private static List<String> names(Claims claims, String name) {
+        Set<String> names = new LinkedHashSet<>();
+        String confirmed = "true".equals(String.valueOf(claims.find("email_verified"))) ? claims.text("email") : null;
+        for (String known : new String[] {name, claims.text(USUAL_NAME), confirmed}) {
+            if (known != null && known.length() <= NAME_MAX) {
+                names.add(known);
+            }
+        }
+        return List.copyOf(names);
+    }
+
+    private OidcProvider.Refused noRole(OidcProvider.Person person, List<String> groups, Claims claims) {
+        String why = person.name() + " is not in any group that is mapped to a role (http.oidcRoles): ";
+        return claims.find(people.groupsClaim()) == null
+                ? OidcProvider.Refused.noRole(
+                        why + "the identity provider did not return the claim '" + people.groupsClaim()
+                                + "' (http.oidcGroupsClaim); available claims: " + claims.names(),
+                        null)
+                : OidcProvider.Refused.noRole(
+                        why + "the identity provider returned "
+                                + (groups.size() > 20 ? groups.size() + " groups" : groups),
+                        person);
+    }
+
+    /** What the provider tells of the person when asked; empty if it tells nothing, or of somebody else. */
+    private Map<String, Object> userInfo(String accessToken, String subject) throws OidcProvider.Refused {
+        if (provider.userInfo() == null) {
+            return Map.of();
+        }
+        OidcHttpClient.Answer answer = http.ask(OidcHttpClient.to(provider.userInfo())
+                .header("Authorization", "Bearer " + accessToken)
+                .header("Accept", "application/json"));
+        if (!answer.isOk()) {
+            return Map.of(); // AD FS and others know nothing there; the identity token may be enough
+        }
+        if (!answer.body().stripLeading().startsWith("{")) {
+            return tokens.more(answer.body().strip(), subject);
+        }
+        JsonObject said = answer.json();
+        return subject.equals(said.getValue("sub")) ? said.getMap() : Map.of();
+    }
+
+    /**
+     * The groups of somebody who is in so many that they don't fit into a token. Entra then names the place where they
+     * can be asked for, by the token that comes along.
+     */
+    static final class GroupOverage {
+        /** Of Entra's clouds: the places that it names are closed, and these have taken over. */
+        private static final Map<String, String> PRESENT_HOSTS = Map.of(
+                "graph.windows.net", "graph.microsoft.com",
+                "graph.microsoftazure.us", "graph.microsoft.us",
+                "graph.chinacloudapi.cn", "microsoftgraph.chinacloudapi.cn");
+
+        private GroupOverage() {}
+
+        /** Where to ask for the groups; null if they are in the token, or there are none. */
+        static @Nullable String place(Claims claims, String groupsClaim) {
+            if (claims.find("_claim_names") instanceof Map<?, ?> names
+                    && names.get(groupsClaim) instanceof String source
+                    && claims.find("_claim_sources") instanceof Map<?, ?> sources
+                    && sources.get(source) instanceof Map<?, ?> found
+                    && found.get("endpoint") instanceof String endpoint) {
+                for (Map.Entry<String, String> host : PRESENT_HOSTS.entrySet()) {
+                    if (endpoint.startsWith("https://" + host.getKey() + "/")) {
+                        return "https://" + host.getValue() + "/v1.0/me/getMemberObjects";
+                    }
+                }
+                return endpoint;
+            }
+            return null;
+        }
+
+        /** @throws OidcProvider.Refused if they can't be had; the message says what helps */
+        static Map<String, Object> ask(OidcHttpClient http, String place, String accessToken, String groupsClaim)
+                throws OidcProvider.Refused {
+            OidcHttpClient.Answer answer = http.ask(OidcHttpClient.to(place)
+                    .header("Authorization", "Bearer " + accessToken)
+                    .header("Content-Type", "application/json")
+                    .POST(BodyPublishers.ofString("{\"securityEnabledOnly\":false}")));
+            if (!answer.isOk()) {
+                throw OidcProvider.Refused.setUpWrongly(
+                        "your groups do not fit into the ID token, and the identity provider did not list them ("
+                                + answer.error()
+                                + "); emit only the groups assigned to this application, or grant the application User.Read and set"
+                                + " http.oidcScopes to \"openid profile email User.Read\"");
+            }
+            Object groups = answer.json().getValue("value");
+            return Map.of(groupsClaim, groups instanceof JsonArray all ? all.getList() : List.of());
+        }
+    }
+
+    /**
+     * What a provider says of a person, in one or several places. Any provider has a form of its own for groups.
+     *
+     * @param places the first that has a claim counts
+     */
+    record Claims(List<Map<String, Object>> places) {
+        /** How groups are called that are objects and not just names. */
+        private static final List<String> NAMES = List.of("name", "displayName", "display", "path", "id", "value");
+
+        Claims {
+            places = List.copyOf(places);
+        }
+
+        Claims and(Map<String, Object> more) {
+            List<Map<String, Object>> all = new ArrayList<>(places);
+            all.add(more);
+            return new Claims(all);
+        }
+
+        /** A claim; null if there is none. Its name may be a path, as {@code realm_access.roles}. */
+        @Nullable
+        Object find(String name) {
+            for (Map<String, Object> place : places) {
+                Object found = within(place, name);
+                if (found != null) {
+                    return found;
+                }
+            }
+            return null;
+        }
+
+        /** The name of a claim, or of a client on the way to it, may have dots itself, as addresses have. */
+        private static @Nullable Object within(Map<?, ?> place, String name) {
+            Object itself = place.get(name);
+            for (int dot = name.indexOf('.'); itself == null && dot >= 0; dot = name.indexOf('.', dot + 1)) {
+                if (place.get(name.substring(0, dot)) instanceof Map<?, ?> inner) {
+                    itself = within(inner, name.substring(dot + 1));
+                }
+            }
+            return itself;
+        }
+
+        /** A claim that is a text or a number; null otherwise. */
+        @Nullable
+        String text(String name) {
+            Object found = find(name);
+            return found instanceof String || found instanceof Number ? found.toString() : null;
+        }
+
+        /** The groups that a claim names: one text, a list of texts or objects, or an object whose keys they are. */
+        List<String> groups(String name) {
+            Object found = find(name);
+            List<String> groups = new ArrayList<>();
+            if (found instanceof Collection<?> all) {
+                all.forEach(each -> groups.addAll(namesOf(each)));
+            } else if (found instanceof Map<?, ?> object) {
+                object.forEach((group, value) -> {
+                    if (value != null && !Boolean.FALSE.equals(value)) {
+                        groups.add(String.valueOf(group));
+                    }
+                });
+            } else {
+                groups.addAll(namesOf(found));
+            }
+            return groups;
+        }
+
+        private static List<String> namesOf(@Nullable Object group) {
+            if (group instanceof Map<?, ?> object) {
+                return NAMES.stream()
+                        .map(object::get)
+                        .filter(String.class::isInstance)
+                        .map(String.class::cast)
+                        .toList();
+            }
+            return group instanceof String || group instanceof Number ? List.of(group.toString()) : List.of();
+        }
+
+        /** The names of all claims, for people who look for the right one. */
+        String names() {
+            return String.join(
+                    ", ",
+                    places.stream()
+                            .flatMap(place -> place.keySet().stream())
+                            .distinct()
+                            .sorted()
+                            .toList());
+        }
+    }
+}

@@ -1,0 +1,82 @@
+package io.latchkey.server.security.tls;
+
+import java.security.cert.CertificateParsingException;
+import java.security.cert.X509Certificate;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import javax.naming.InvalidNameException;
+import javax.naming.ldap.LdapName;
+import javax.naming.ldap.Rdn;
+import org.jspecify.annotations.Nullable;
+
+/** Which name in a client's certificate is the name of the user. */
+public enum CertificateNameMapping {
+    /** The common name of the subject, as with etcd and PostgreSQL. */
+    COMMON_NAME("commonName"),
+    /** Any host name among its alternative names. */
+    DNS_NAME("dnsName"),
+    /** Any mail address among its alternative names. */
+    EMAIL("email"),
+    /** Certificates sign nobody in. */
+    NONE("none");
+
+    private static final int EMAIL_TYPE = 1;
+    private static final int DNS_TYPE = 2;
+
+    private final String word;
+
+    CertificateNameMapping(String word) {
+        this.word = word;
+    }
+
+    /** The value in the settings. */
+    public String word() {
+        return word;
+    }
+
+    /** @throws IllegalArgumentException if settings have no such value */
+    public static CertificateNameMapping parse(String word) {
+        for (CertificateNameMapping name : values()) {
+            if (name.word.equals(word)) {
+                return name;
+            }
+        }
+        throw new IllegalArgumentException("'" + word + "' is not a supported certificate name field");
+    }
+
+    /** All names of this kind in the certificate. */
+    List<String> in(X509Certificate certificate) {
+        try {
+            return switch (this) {
+                case COMMON_NAME -> commonName(certificate);
+                case DNS_NAME -> alternatives(certificate, DNS_TYPE);
+                case EMAIL -> alternatives(certificate, EMAIL_TYPE);
+                case NONE -> List.of();
+            };
+        } catch (InvalidNameException | CertificateParsingException e) {
+            return List.of(); // the certificate is trusted, but names no user
+        }
+    }
+
+    private static List<String> commonName(X509Certificate certificate) throws InvalidNameException {
+        List<Rdn> parts = new LdapName(certificate.getSubjectX500Principal().getName()).getRdns();
+        for (int i = parts.size() - 1; i >= 0; i--) { // the most specific part is last
+            if (parts.get(i).getType().equalsIgnoreCase("CN") && parts.get(i).getValue() instanceof String name) {
+                return List.of(name);
+            }
+        }
+        return List.of();
+    }
+
+    private static List<String> alternatives(X509Certificate certificate, int type) throws CertificateParsingException {
+        @Nullable Collection<List<?>> all = certificate.getSubjectAlternativeNames();
+        List<String> names = new ArrayList<>();
+        for (List<?> one : all == null ? List.<List<?>>of() : all) {
+            if (Integer.valueOf(type).equals(one.get(0)) && one.get(1) instanceof String name) {
+                names.add(name);
+            }
+        }
+        return names;
+    }
+}

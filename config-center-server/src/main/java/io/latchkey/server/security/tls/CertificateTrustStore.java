@@ -1,0 +1,381 @@
+package io.latchkey.server.security.tls;
+
+import io.latchkey.certificates.KeyStoreSource;
+import io.latchkey.server.common.WallClock;
+import io.latchkey.server.security.tls.ServerTls.RevocationCheck;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.PublicKey;
+import java.security.cert.CRL;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509CRL;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.TrustManager;
+import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509ExtendedTrustManager;
+import javax.security.auth.x500.X500Principal;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The authorities that a port trusts, and what they have revoked. New connections use a changed file once it has been
+ * read. Any thread.
+ */
+final class CertificateTrustStore extends X509ExtendedTrustManager {
+    private final KeyStoreSource file;
+    private final @Nullable RevocationCheck revoked;
+    private volatile Loaded loaded;
+    private volatile Revoked lists = Revoked.NOTHING;
+
+    private record Loaded(X509ExtendedTrustManager trust, Map<Path, String> contents) {}
+
+    private record Revoked(@Nullable RevocationLists lists, Map<Path, byte[]> contents) {
+        static final Revoked NOTHING = new Revoked(null, Map.of());
+    }
+
+    private CertificateTrustStore(KeyStoreSource file, @Nullable RevocationCheck revoked, Loaded loaded) {
+        this.file = file;
+        this.revoked = revoked;
+        this.loaded = loaded;
+    }
+
+    /**
+     * @param revoked where lists of revoked certificates are; null if there are none
+     * @throws IOException if the file has no certificate that could be trusted, or the lists are no good; the message
+     *     says what is wrong
+     */
+    static CertificateTrustStore of(KeyStoreSource file, @Nullable RevocationCheck revoked) throws IOException {
+        CertificateTrustStore trust = new CertificateTrustStore(file, revoked, load(file, file.contents()));
+        trust.refreshRevoked();
+        return trust;
+    }
+
+    /**
+     * Reads the file of authorities again if it has changed.
+     *
+     * @return whether the file has changed
+     * @throws IOException if the changed file can't be used: then the authorities from before stay trusted
+     */
+    boolean refresh() throws IOException {
+        Map<Path, String> contents = file.contents();
+        if (contents.equals(loaded.contents())) {
+            return false;
+        }
+        loaded = load(file, contents);
+        return true;
+    }
+
+    /**
+     * Reads the lists of revoked certificates again if they have changed.
+     *
+     * @return whether they have changed
+     * @throws IOException if the changed lists can't be used: then those from before stay in use
+     */
+    boolean refreshRevoked() throws IOException {
+        if (revoked == null) {
+            return false;
+        }
+        Map<Path, byte[]> contents = RevocationLists.contents(revoked.lists());
+        if (RevocationLists.same(contents, lists.contents())) {
+            return false;
+        }
+        lists = new Revoked(RevocationLists.of(revoked.lists(), contents, getAcceptedIssuers()), contents);
+        return true;
+    }
+
+    /** When the last of the authorities ends; from then on nobody is trusted. */
+    Instant expires() {
+        Instant last = Instant.MIN;
+        for (X509Certificate authority : getAcceptedIssuers()) {
+            Instant end = authority.getNotAfter().toInstant();
+            last = end.isAfter(last) ? end : last;
+        }
+        return last;
+    }
+
+    /** Which list of revoked certificates should have been replaced by now; null if none. */
+    @Nullable
+    String overdueList(Instant now) {
+        RevocationLists known = lists.lists();
+        return known == null ? null : known.overdue(now);
+    }
+
+    /** @throws CertificateException if one of these certificates is revoked, or nobody knows and that matters */
+    void checkRevoked(X509Certificate[] chain) throws CertificateException {
+        RevocationLists known = lists.lists();
+        if (known != null) {
+            X509Certificate[] authorities = getAcceptedIssuers();
+            known.check(chain, authorities);
+            if (revoked != null && revoked.strict()) {
+                known.requireCurrent(chain, authorities, Instant.ofEpochMilli(WallClock.nowMs()));
+            }
+        }
+    }
+
+    private static Loaded load(KeyStoreSource file, Map<Path, String> contents) throws IOException {
+        try {
+            TrustManagerFactory factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+            factory.init(file.authorities(contents));
+            for (TrustManager manager : factory.getTrustManagers()) {
+                if (manager instanceof X509ExtendedTrustManager trust && trust.getAcceptedIssuers().length > 0) {
+                    return new Loaded(trust, contents);
+                }
+            }
+        } catch (GeneralSecurityException e) {
+            throw new IOException(file + ": " + e.getMessage(), e);
+        }
+        throw new IOException(file + " contains no trusted certificate");
+    }
+
+    @Override
+    public X509Certificate[] getAcceptedIssuers() {
+        return loaded.trust().getAcceptedIssuers();
+    }
+
+    @Override
+    public void checkClientTrusted(X509Certificate[] chain, String authType) throws CertificateException {
+        loaded.trust().checkClientTrusted(chain, authType);
+        checkRevoked(chain);
+    }
+
+    @Override
+    public void checkClientTrusted(X509Certificate[] chain, String authType, Socket socket)
+            throws CertificateException {
+        loaded.trust().checkClientTrusted(chain, authType, socket);
+        checkRevoked(chain);
+    }
+
+    @Override
+    public void checkClientTrusted(X509Certificate[] chain, String authType, SSLEngine engine)
+            throws CertificateException {
+        loaded.trust().checkClientTrusted(chain, authType, engine);
+        checkRevoked(chain);
+    }
+
+    @Override
+    public void checkServerTrusted(X509Certificate[] chain, String authType) throws CertificateException {
+        loaded.trust().checkServerTrusted(chain, authType);
+        checkRevoked(chain);
+    }
+
+    @Override
+    public void checkServerTrusted(X509Certificate[] chain, String authType, Socket socket)
+            throws CertificateException {
+        loaded.trust().checkServerTrusted(chain, authType, socket);
+        checkRevoked(chain);
+    }
+
+    @Override
+    public void checkServerTrusted(X509Certificate[] chain, String authType, SSLEngine engine)
+            throws CertificateException {
+        loaded.trust().checkServerTrusted(chain, authType, engine);
+        checkRevoked(chain);
+    }
+
+    /**
+     * Lists of certificates that an authority has revoked (CRL), as the files had them at one moment. Any thread.
+     *
+     * <p>Java's own check would not do: it lets certificates in that a list names once the list is out of date, or it
+     * lets nobody in.
+     */
+    record RevocationLists(Path place, List<SignedList> lists) {
+        private static final long BYTES_MAX = 64L << 20;
+
+        /**
+         * What the file has, or each file of the folder. Hidden ones are left out, as mounted secrets have them.
+         *
+         * @throws IOException if there is nothing, or too much
+         */
+        static Map<Path, byte[]> contents(Path place) throws IOException {
+            Map<Path, byte[]> contents = new TreeMap<>();
+            long bytes = 0;
+            for (Path file : files(place)) {
+                bytes += Files.size(file);
+                if (bytes > BYTES_MAX) {
+                    throw new IOException(place + ": the CRLs exceed the limit of " + (BYTES_MAX >> 20) + " MiB");
+                }
+                contents.put(file, Files.readAllBytes(file));
+            }
+            if (contents.isEmpty()) {
+                throw new IOException(place + " contains no CRL file");
+            }
+            return contents;
+        }
+
+        private static List<Path> files(Path place) throws IOException {
+            if (!Files.isDirectory(place)) {
+                return List.of(place);
+            }
+            try (Stream<Path> files = Files.list(place)) {
+                return files.filter(file -> !file.getFileName().toString().startsWith(".") && Files.isRegularFile(file))
+                        .toList();
+            }
+        }
+
+        static boolean same(Map<Path, byte[]> some, Map<Path, byte[]> others) {
+            return some.keySet().equals(others.keySet())
+                    && some.keySet().stream().allMatch(file -> Arrays.equals(some.get(file), others.get(file)));
+        }
+
+        /**
+         * @param authorities who are trusted
+         * @throws IOException if a file has no list, or one that a trusted authority of that name has not signed
+         */
+        static RevocationLists of(Path place, Map<Path, byte[]> contents, X509Certificate[] authorities)
+                throws IOException {
+            List<SignedList> lists = new ArrayList<>();
+            for (Map.Entry<Path, byte[]> file : contents.entrySet()) {
+                for (X509CRL list : read(file.getKey(), file.getValue())) {
+                    SignedList signed = new SignedList(file.getKey(), list);
+                    if (signed.isOfOneOf(authorities) && !signed.isSignedByOneOf(authorities)) {
+                        throw new IOException(signed + " is not signed by that CA");
+                    }
+                    lists.add(signed);
+                }
+            }
+            return new RevocationLists(place, List.copyOf(lists));
+        }
+
+        private static List<X509CRL> read(Path file, byte[] bytes) throws IOException {
+            List<X509CRL> lists = new ArrayList<>();
+            try {
+                Collection<? extends CRL> found =
+                        CertificateFactory.getInstance("X.509").generateCRLs(new ByteArrayInputStream(bytes));
+                found.forEach(list -> lists.add((X509CRL) list));
+            } catch (GeneralSecurityException e) {
+                throw new IOException("cannot read the CRL " + file + ": " + e.getMessage(), e);
+            }
+            if (lists.isEmpty()) {
+                throw new IOException(file + " contains no CRL in PEM or DER format");
+            }
+            return lists;
+        }
+
+        /**
+         * @param chain that somebody has shown, and that is trusted otherwise
+         * @throws CertificateException if one of its certificates is revoked; the message says which
+         */
+        void check(X509Certificate[] chain, X509Certificate[] authorities) throws CertificateException {
+            for (X509Certificate shown : chain) {
+                for (SignedList list : lists) {
+                    if (list.isOf(shown.getIssuerX500Principal())) {
+                        check(shown, list, chain, authorities);
+                    }
+                }
+            }
+        }
+
+        private static void check(
+                X509Certificate shown, SignedList list, X509Certificate[] chain, X509Certificate[] authorities)
+                throws CertificateException {
+            if (!list.isSignedByOneOf(authorities) && !list.isSignedByOneOf(chain)) {
+                throw new CertificateException(list + " is not signed by that CA");
+            } else if (list.crl.isRevoked(shown)) {
+                throw new CertificateException("the certificate of " + shown.getSubjectX500Principal()
+                        + " with serial number " + shown.getSerialNumber().toString(16) + " is revoked");
+            }
+        }
+
+        /**
+         * The certificates of authorities need no list, since they are trusted themselves.
+         *
+         * @param chain that passed {@link #check}
+         * @throws CertificateException if one of its certificates has been signed by an authority that has no list
+         *     here, or only one that should have been replaced
+         */
+        void requireCurrent(X509Certificate[] chain, X509Certificate[] authorities, Instant now)
+                throws CertificateException {
+            for (X509Certificate shown : chain) {
+                X500Principal signer = shown.getIssuerX500Principal();
+                if (!List.of(authorities).contains(shown)
+                        && lists.stream().noneMatch(list -> list.isOf(signer) && !list.isOverdue(now))) {
+                    throw new CertificateException(
+                            "cannot determine whether the certificate of " + shown.getSubjectX500Principal()
+                                    + " is revoked: " + place + " has no current CRL from " + signer);
+                }
+            }
+        }
+
+        /** Which list should have been replaced by now; null if none. */
+        @Nullable
+        String overdue(Instant now) {
+            for (SignedList list : lists) {
+                if (list.isOverdue(now)) {
+                    return list + " was due for an update at "
+                            + list.crl.getNextUpdate().toInstant();
+                }
+            }
+            return null;
+        }
+
+        @Override
+        public String toString() {
+            return place.toString();
+        }
+
+        /** One list, which remembers by whose key it is signed. */
+        private static final class SignedList {
+            private final Path file;
+            private final X509CRL crl;
+            private volatile @Nullable PublicKey signer;
+
+            SignedList(Path file, X509CRL crl) {
+                this.file = file;
+                this.crl = crl;
+            }
+
+            boolean isOverdue(Instant now) {
+                return crl.getNextUpdate() != null
+                        && crl.getNextUpdate().toInstant().isBefore(now);
+            }
+
+            boolean isOf(X500Principal authority) {
+                return crl.getIssuerX500Principal().equals(authority);
+            }
+
+            boolean isOfOneOf(X509Certificate[] authorities) {
+                return Stream.of(authorities).anyMatch(one -> isOf(one.getSubjectX500Principal()));
+            }
+
+            boolean isSignedByOneOf(X509Certificate[] authorities) {
+                for (X509Certificate authority : authorities) {
+                    if (isOf(authority.getSubjectX500Principal()) && isSignedBy(authority.getPublicKey())) {
+                        return true;
+                    }
+                }
+                return false;
+            }
+
+            private boolean isSignedBy(PublicKey key) {
+                if (key.equals(signer)) {
+                    return true;
+                }
+                try {
+                    crl.verify(key);
+                    signer = key;
+                    return true;
+                } catch (GeneralSecurityException e) {
+                    return false; // another authority of the same name
+                }
+            }
+
+            @Override
+            public String toString() {
+                return "the CRL of " + crl.getIssuerX500Principal() + " in " + file;
+            }
+        }
+    }
+}

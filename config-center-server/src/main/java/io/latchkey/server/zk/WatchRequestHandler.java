@@ -1,0 +1,124 @@
+package io.latchkey.server.zk;
+
+import io.latchkey.protocol.ErrorCode;
+import io.latchkey.server.replica.LocalTreeView;
+import io.latchkey.zab.tree.RestoreMarker;
+import io.latchkey.zab.tree.ZNode;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Sets watches, removes them, and takes over those of an earlier connection. */
+final class WatchRequestHandler {
+    /** Not even the nodes that every tree begins with. */
+    private static final long NOTHING_SEEN = -1;
+
+    private final RequestProcessor processor;
+    private final ReplyStream replies;
+    private final LocalTreeView view;
+    private final WatchTable watches;
+
+    WatchRequestHandler(RequestProcessor processor, ReplyStream replies, LocalTreeView view, WatchTable watches) {
+        this.processor = processor;
+        this.replies = replies;
+        this.view = view;
+        this.watches = watches;
+    }
+
+    void addWatch(int xid, ClientRequest.AddWatch r) {
+        ErrorCode problem = watches.problem(r.path(), processor);
+        if (problem != null) {
+            answer(xid, problem);
+            return;
+        }
+        watches.addLasting(r.path(), processor, r.mode());
+        long zxid = view.tree().zxid();
+        // an error code, which clients read even if there is no error
+        replies.answer(zxid, out -> out.count(xid, zxid, 0));
+    }
+
+    void checkWatches(int xid, ClientRequest.CheckWatches r) {
+        boolean known = watches.has(r.path(), processor, r.selection());
+        answer(xid, known ? ErrorCode.OK : ErrorCode.NO_WATCHER);
+    }
+
+    void removeWatches(int xid, ClientRequest.RemoveWatches r) {
+        boolean known = watches.remove(r.path(), processor, r.selection());
+        answer(xid, known ? ErrorCode.OK : ErrorCode.NO_WATCHER);
+    }
+
+    /** Tells at once what the client has missed, and sets the other watches again. */
+    void setWatches(int xid, ClientRequest.SetWatches r) {
+        long count = (long) r.data().size() + r.exist().size() + r.child().size();
+        long pathLengths = Stream.of(r.data(), r.exist(), r.child(), r.persistent(), r.persistent(), r.recursive())
+                .flatMap(List::stream)
+                .mapToLong(String::length)
+                .sum();
+        if (!watches.hasRoom(
+                processor, count + 2L * r.persistent().size() + r.recursive().size(), pathLengths)) {
+            answer(xid, ErrorCode.THROTTLED);
+            processor.closeAfterReplies("the watches exceed the limit of the connection or the server");
+            return;
+        }
+        // who has seen other data than these may have missed anything
+        long seenZxid = RestoreMarker.endsSession(view.tree(), r.relativeZxid()) ? NOTHING_SEEN : r.relativeZxid();
+        for (String path : r.data()) {
+            setNodeWatch(path, seenZxid);
+        }
+        for (String path : r.exist()) {
+            setExistWatch(path);
+        }
+        for (String path : r.child()) {
+            setChildWatch(path, seenZxid);
+        }
+        setLasting(r.persistent(), WatchMode.PERSISTENT);
+        setLasting(r.recursive(), WatchMode.RECURSIVE);
+        answer(xid, ErrorCode.OK);
+    }
+
+    private void setNodeWatch(String path, long seenZxid) {
+        ZNode node = view.tree().node(path);
+        if (node != null && (node.stat().mzxid() <= seenZxid || !processor.mayKnow(EventType.DATA, path))) {
+            watches.addNodeWatch(path, processor);
+        } else {
+            missed(node, path, EventType.DATA);
+        }
+    }
+
+    private void setExistWatch(String path) {
+        ZNode node = view.tree().node(path);
+        if (node != null) {
+            missed(node, path, EventType.CREATED);
+        } else if (path.length() <= WatchTable.PATH_LENGTH_MAX) {
+            watches.addNodeWatch(path, processor);
+        }
+    }
+
+    private void setChildWatch(String path, long seenZxid) {
+        ZNode node = view.tree().node(path);
+        if (node != null && node.stat().pzxid() <= seenZxid) {
+            watches.addChildWatch(path, processor);
+        } else {
+            missed(node, path, EventType.CHILDREN);
+        }
+    }
+
+    private void setLasting(List<String> paths, WatchMode mode) {
+        for (String path : paths) {
+            if (path.length() <= WatchTable.PATH_LENGTH_MAX) {
+                watches.addLasting(path, processor, mode);
+            }
+        }
+    }
+
+    private void missed(@Nullable ZNode node, String path, EventType type) {
+        EventType happened = node == null ? EventType.DELETED : type;
+        if (processor.mayKnow(happened, path)) {
+            processor.onEvent(happened, path, ReplyCodec.NO_ZXID, node == null ? null : node.acl());
+        }
+    }
+
+    private void answer(int xid, ErrorCode err) {
+        replies.answer(xid, view.tree().zxid(), err);
+    }
+}

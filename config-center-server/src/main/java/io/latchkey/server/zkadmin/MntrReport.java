@@ -1,0 +1,151 @@
+package io.latchkey.server.zkadmin;
+
+import com.sun.management.UnixOperatingSystemMXBean;
+import io.latchkey.server.monitoring.MinAvgMax;
+import io.latchkey.server.monitoring.ServerMode;
+import io.latchkey.server.monitoring.ServerReport;
+import io.latchkey.zab.runtime.EngineStatus;
+import io.latchkey.zab.runtime.EngineStatus.Measurements;
+import io.latchkey.zab.tree.DataTree;
+import io.latchkey.zab.tree.HiddenDefaultNodes;
+import io.vertx.core.Future;
+import java.lang.management.ManagementFactory;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * What {@code mntr} and the admin server's {@code monitor} tell, by ZooKeeper's names and with its meaning. Some names
+ * have no meaning for this server; they are left out, and the manual lists them.
+ */
+final class MntrReport {
+    private final Map<String, Object> values = new LinkedHashMap<>();
+
+    private MntrReport() {}
+
+    static Future<Map<String, Object>> of(ServerReport report) {
+        return report.aside(MntrReport::openFiles).map(openFiles -> of(report, openFiles));
+    }
+
+    private static Map<String, Object> of(ServerReport report, Map<String, Object> openFiles) {
+        MntrReport monitor = new MntrReport();
+        ServerMode standing = new ServerMode(report);
+        monitor.put("version", FourLetterWords.VERSION);
+        monitor.put("server_state", standing.mode());
+        ServerReport.Figures figures = report.figures();
+        monitor.clients(figures);
+        monitor.tree(report.tree(), figures.watches());
+        monitor.values.putAll(openFiles);
+        monitor.traffic(figures);
+        monitor.disk(report.engine().syncNanos());
+        monitor.ensemble(standing, figures, report);
+        monitor.own(report.engine(), report.tree());
+        return monitor.values;
+    }
+
+    private void put(String name, Object value) {
+        values.put(name, value);
+    }
+
+    private void clients(ServerReport.Figures figures) {
+        MinAvgMax latency = figures.packets().latencyMs();
+        put("avg_latency", latency.average());
+        put("max_latency", latency.max());
+        put("min_latency", latency.min());
+        put("packets_received", figures.packets().received().count());
+        put("packets_sent", figures.packets().sent());
+        put("num_alive_connections", figures.connections());
+        put("outstanding_requests", figures.outstanding());
+        put("uptime", figures.uptimeMs());
+    }
+
+    private void tree(DataTree tree, ServerReport.Watches watches) {
+        put("znode_count", tree.nodeCount() - HiddenDefaultNodes.count(tree));
+        put("watch_count", watches.all());
+        put("ephemerals_count", tree.ephemeralCount());
+        put("approximate_data_size", tree.dataBytes());
+        put("global_sessions", tree.sessions().size());
+        put("local_sessions", 0); // all sessions belong to the whole ensemble
+    }
+
+    private void traffic(ServerReport.Figures figures) {
+        ServerReport.Packets packets = figures.packets();
+        boolean none = packets.answers().count() == 0;
+        put("max_client_response_size", none ? -1 : packets.answers().max());
+        put("min_client_response_size", none ? -1 : packets.answers().min());
+        put("bytes_received_count", (long) packets.received().sum());
+        put("response_bytes", (long) packets.answers().sum());
+        put("watch_bytes", packets.eventBytes());
+        put("connection_request_count", packets.opened());
+        put("connection_drop_count", packets.closed());
+        put("connection_rejected", figures.refused());
+        spread("readlatency", packets.readMs());
+        spread("updatelatency", packets.updateMs());
+        ServerReport.Told told = figures.watches().told();
+        spread("node_created_watch_count", told.created());
+        spread("node_deleted_watch_count", told.deleted());
+        spread("node_changed_watch_count", told.changed());
+        spread("node_children_watch_count", told.children());
+    }
+
+    private void spread(String name, MinAvgMax spread) {
+        put("avg_" + name, spread.average());
+        put("min_" + name, spread.min());
+        put("max_" + name, spread.max());
+        put("cnt_" + name, spread.count());
+        put("sum_" + name, Math.round(spread.sum()));
+    }
+
+    private void disk(Measurements syncNanos) {
+        long ms = TimeUnit.MILLISECONDS.toNanos(1);
+        double sumMs = (double) syncNanos.sum() / ms;
+        spread("fsynctime", new MinAvgMax(syncNanos.count(), sumMs, syncNanos.min() / ms, syncNanos.max() / ms));
+    }
+
+    private void ensemble(ServerMode standing, ServerReport.Figures figures, ServerReport report) {
+        if (standing.alone()) {
+            return;
+        }
+        put("peer_state", standing.peerState());
+        put("quorum_size", standing.voters());
+        if (standing.leading()) {
+            put("learners", standing.learners());
+            put("synced_followers", standing.syncedFollowers());
+            put("synced_non_voting_followers", standing.syncedWithoutVote());
+            put("synced_observers", standing.syncedObservers());
+            put("leader_uptime", figures.leadingMs());
+            Measurements bytes = report.engine().proposalBytes();
+            if (bytes.count() > 0) {
+                put("last_proposal_size", bytes.last());
+                put("max_proposal_size", bytes.max());
+                put("min_proposal_size", bytes.min());
+            }
+        } else if (standing.observing()) {
+            put("observer_master_id", report.state().leader());
+        }
+    }
+
+    /** Figures that ZooKeeper does not have. */
+    private void own(EngineStatus engine, DataTree tree) {
+        put("proposal_count", engine.proposalBytes().count());
+        put("digest_mismatches_count", engine.past().divergences());
+        put("last_zxid", tree.zxid());
+        put("pending_submissions", engine.pending());
+        put("journal_bytes", engine.journalBytes());
+        // otherwise nobody has measured it yet, or the data are in memory
+        if (engine.disk().freeBytes() < Long.MAX_VALUE) {
+            put("disk_free_bytes", engine.disk().freeBytes());
+        }
+        put("read_only", engine.disk().low() ? 1 : 0);
+        put("divergences", engine.past().divergences());
+    }
+
+    /** How many files this process has open, and may have, as far as the operating system tells it. */
+    private static Map<String, Object> openFiles() {
+        return ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix
+                ? Map.of(
+                        "open_file_descriptor_count", unix.getOpenFileDescriptorCount(),
+                        "max_file_descriptor_count", unix.getMaxFileDescriptorCount())
+                : Map.of();
+    }
+}

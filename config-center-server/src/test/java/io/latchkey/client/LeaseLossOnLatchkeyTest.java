@@ -1,0 +1,45 @@
+package io.latchkey.client;
+
+import io.latchkey.client.testing.ClientTestBed;
+import io.latchkey.server.zk.BenchNode;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Nested;
+
+/** How holds end without being given back, on this server. Sessions live and end alike in both protocols. */
+class LeaseLossOnLatchkeyTest {
+    private static ClientTestBed extended() {
+        return new ClientTestBed(new BenchNode(), false);
+    }
+
+    @Nested
+    class LostOwnership extends LostOwnershipTest {
+        @Override
+        ClientTestBed bench(Path home) {
+            return extended();
+        }
+    }
+
+    @Nested
+    class LostLease extends LostLeaseTest {
+        @Override
+        ClientTestBed bench(Path home) {
+            return extended();
+        }
+    }
+
+    @Nested
+    class DeadWaiters extends DeadWaitersTest {
+        @Override
+        ClientTestBed bench(Path home) {
+            return extended();
+        }
+    }
+
+    @Nested
+    class Renewal extends RenewalTest {
+        @Override
+        ClientTestBed bench(Path home) {
+            return extended();
+        }
+    }
+}

@@ -1,0 +1,233 @@
+package io.latchkey.client;
+
+import static io.latchkey.client.testing.Waiting.get;
+import static io.latchkey.client.testing.Waiting.until;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.latchkey.client.testing.ClientTestBed;
+import io.latchkey.client.testing.LiveObjects;
+import io.latchkey.server.lock.LockMonitor;
+import io.latchkey.server.zk.BenchNode;
+import io.latchkey.zab.core.QuorumConfig;
+import io.latchkey.zab.core.ZabConfig;
+import io.latchkey.zab.runtime.EngineConfig;
+import io.latchkey.zab.tree.DataTree;
+import io.latchkey.zab.tree.Request;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
+
+/** Locks that were used once, under names that never come again, in all the ways there are. */
+@Isolated("counts objects and threads")
+class LockCleanupTest {
+    private static final int WARM_UP = 3_000;
+    /** Locks that are in use at a time. */
+    private static final int LANES = 64;
+
+    /** The entry of a map for each lock, without key and value. */
+    private static final long BYTES_EACH_MAX = 32;
+    /** What the process itself takes and gives back meanwhile. */
+    private static final long BYTES_BY_CHANCE = 256 << 10;
+    /** Of one class of ours, more or less by chance: requests under way, transactions since the last snapshot. */
+    private static final long OBJECTS_MAX = 2_000;
+
+    /** Pools that have a bound begin their threads when there is work for them. */
+    private static final int THREADS_BY_CHANCE = 20;
+
+    private static final AcquireOptions FOREVER = AcquireOptions.waitForever();
+    private static final AcquireOptions HOUR = FOREVER.withMaxHold(Duration.ofHours(1));
+
+    @TempDir
+    Path dir;
+
+    private BenchNode node;
+    private ClientTestBed bench;
+    private LockMonitor watch;
+    private LockClient extended;
+    private LockClient stock;
+
+    @BeforeEach
+    void start() {
+        // journal and history are no longer than since the last snapshot, empty containers are looked for each second
+        ZabConfig usual = ZabConfig.of(1, QuorumConfig.majorityOf(1));
+        ZabConfig forgetful = new ZabConfig(
+                1,
+                usual.quorum(),
+                usual.electionQuietTicks(),
+                usual.discoveryLimitTicks(),
+                usual.initLimitTicks(),
+                usual.syncLimitTicks(),
+                100,
+                usual.diffBytesMax(),
+                usual.epochTxnsMax(),
+                usual.epochStart());
+        EngineConfig engine = new EngineConfig(forgetful, 20, 10, 65, 20_000, 64 << 20, 500, 64 << 20, 1, 50);
+        node = new BenchNode(engine, System::currentTimeMillis);
+        bench = new ClientTestBed(node, false);
+        watch = node.watchLocks();
+        extended = bench.direct();
+        stock = bench.open(bench.options(node.address(), ClientTestBed.STEADY).stockProtocol(true));
+    }
+
+    @AfterEach
+    void stop() {
+        bench.close();
+    }
+
+    /** What there is when nobody uses a lock. */
+    private record Rest(
+            int znodes, int ephemerals, int queues, int watchesOnServer, long inUse, int watches, int places) {}
+
+    private Rest rest() {
+        DataTree tree = node.tree();
+        return new Rest(
+                tree.nodeCount(),
+                tree.ephemeralCount(),
+                tree.queuePaths().size(),
+                node.figure("zk_watch_count"),
+                watch.figures().inUse(),
+                extended.core.session().watchCount() + stock.core.session().watchCount(),
+                extended.core.session().followedCount() + stock.core.session().followedCount());
+    }
+
+    @Test
+    @Tag("trap-45")
+    void ten_thousand_locks_leave_nothing_behind() throws Exception {
+        leaveNothing(10_000);
+    }
+
+    @Test
+    @Tag("long")
+    @Tag("trap-45")
+    void a_hundred_thousand_locks_leave_nothing_behind() throws Exception {
+        leaveNothing(100_000);
+    }
+
+    private void leaveNothing(int locks) throws Exception {
+        int empty = node.tree().nodeCount();
+        use(0, WARM_UP);
+        settle(empty);
+        Rest before = rest();
+        int threadsBefore = Thread.getAllStackTraces().size();
+        LiveObjects.count(dir.resolve("before"));
+        use(WARM_UP, locks);
+        settle(before.znodes());
+        Rest after = rest();
+        int threadsAfter = Thread.getAllStackTraces().size();
+        LiveObjects.count(dir.resolve("after"));
+        LiveObjects objectsBefore = LiveObjects.read(dir.resolve("before"));
+        LiveObjects objectsAfter = LiveObjects.read(dir.resolve("after"));
+        assertThat(after).isEqualTo(before);
+        assertThat(threadsAfter).as("threads").isLessThanOrEqualTo(threadsBefore + THREADS_BY_CHANCE);
+        assertThat(objectsAfter.moreThan(objectsBefore, "io.latchkey.", OBJECTS_MAX))
+                .as("objects of our own")
+                .isEmpty();
+        assertThat(objectsAfter.bytes() - objectsBefore.bytes())
+                .as("bytes in use; most of it: %s", objectsAfter.most(objectsBefore))
+                .isLessThan(BYTES_BY_CHANCE + BYTES_EACH_MAX * locks);
+    }
+
+    /** Until the containers have been deleted, and what has been logged is in a snapshot. */
+    private void settle(int znodes) throws Exception {
+        until("the tree is as it was", () -> node.tree().nodeCount() <= znodes);
+        long zxid = node.zxid();
+        until("a snapshot has been taken", () -> {
+            for (int i = 0; i < 100; i++) {
+                node.request(new Request.Sync());
+            }
+            return node.engine().status().lastSnapshotZxid() > zxid;
+        });
+    }
+
+    private void use(int from, int count) throws Exception {
+        AtomicInteger next = new AtomicInteger(from);
+        List<CompletableFuture<Void>> lanes = new ArrayList<>();
+        for (int i = 0; i < LANES; i++) {
+            CompletableFuture<Void> lane = new CompletableFuture<>();
+            lanes.add(lane);
+            goOn(next, from + count, lane);
+        }
+        for (CompletableFuture<Void> lane : lanes) {
+            get(lane);
+        }
+    }
+
+    private void goOn(AtomicInteger next, int end, CompletableFuture<Void> lane) {
+        int number = next.getAndIncrement();
+        if (number >= end) {
+            lane.complete(null);
+            return;
+        }
+        LockClient client = number % 9 == 0 ? stock : extended;
+        var unused = useOnce(client, "once/" + number, number % 10).whenComplete((done, failure) -> {
+            if (failure != null) {
+                lane.completeExceptionally(failure);
+            } else {
+                goOn(next, end, lane);
+            }
+        });
+    }
+
+    private static CompletionStage<?> useOnce(LockClient client, String name, int way) {
+        return switch (way) {
+            case 0 -> contended(client.lock(name));
+            case 1 -> givenUp(client.lock(name));
+            case 2 -> readAndWritten(client.readWriteLock(name));
+            case 3 -> client.all(name + "/a", name + "/b").acquireAsync(FOREVER).thenCompose(MultiLease::releaseAsync);
+            case 4 -> client.semaphore(name, 3).acquireAsync(2, FOREVER).thenCompose(LockLease::releaseAsync);
+            case 5 ->
+                client.lock(name).acquireAsync(HOUR.withRevocable(true)).thenCompose(lease -> {
+                    lease.onRevoke(() -> {}, Runnable::run);
+                    return lease.releaseAsync();
+                });
+            default ->
+                client.lock(name).acquireAsync(HOUR).thenCompose(lease -> {
+                    lease.onLost(reason -> {}, Runnable::run);
+                    LockLease shared = lease.reenter();
+                    return lease.releaseAsync().thenCompose(still -> shared.releaseAsync());
+                });
+        };
+    }
+
+    /** One waits, and gets it. */
+    private static CompletionStage<?> contended(DLock lock) {
+        return lock.acquireAsync(FOREVER).thenCompose(holder -> {
+            CompletionStage<LockLease> waiting = lock.acquireAsync(FOREVER);
+            return holder.releaseAsync().thenCompose(done -> waiting).thenCompose(LockLease::releaseAsync);
+        });
+    }
+
+    /** One is cancelled, and one waits in vain. */
+    private static CompletionStage<?> givenUp(DLock lock) {
+        return lock.acquireAsync(FOREVER).thenCompose(holder -> {
+            CompletableFuture<LockLease> cancelled = lock.acquireAsync(FOREVER).toCompletableFuture();
+            CompletionStage<LockLease> late = lock.acquireAsync(AcquireOptions.within(Duration.ofMillis(5)));
+            CompletionStage<LockInfo> seen = lock.inspectAsync();
+            return seen.thenCompose(info -> {
+                        cancelled.cancel(false);
+                        return late.handle((lease, failure) -> failure);
+                    })
+                    .thenCompose(failure -> holder.releaseAsync());
+        });
+    }
+
+    private static CompletionStage<?> readAndWritten(DReadWriteLock lock) {
+        return lock.readLock().acquireAsync(FOREVER).thenCompose(reader -> {
+            CompletionStage<LockLease> writer = lock.writeLock().acquireAsync(FOREVER);
+            return reader.releaseAsync()
+                    .thenCompose(done -> writer)
+                    .thenCompose(lock::downgradeAsync)
+                    .thenCompose(LockLease::releaseAsync);
+        });
+    }
+}

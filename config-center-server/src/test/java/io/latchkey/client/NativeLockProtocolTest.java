@@ -1,0 +1,372 @@
+package io.latchkey.client;
+
+import static io.latchkey.client.testing.Waiting.get;
+import static io.latchkey.client.testing.Waiting.until;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.latchkey.client.testing.ClientTestBed;
+import io.latchkey.client.testing.FaultProxy;
+import io.latchkey.server.zk.BenchNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** What locks cost on servers that take the places themselves, and what becomes of them on servers that don't. */
+class NativeLockProtocolTest {
+
+    private BenchNode node;
+    private ClientTestBed bench;
+
+    @BeforeEach
+    void start() {
+        node = new BenchNode();
+        bench = new ClientTestBed(node, false);
+    }
+
+    @AfterEach
+    void stop() {
+        bench.close();
+    }
+
+    private static CompletableFuture<LockLease> queueUp(LockClient client) {
+        return client.lock("door").acquireAsync(AcquireOptions.waitForever()).toCompletableFuture();
+    }
+
+    /** A watch is counted when the server has answered, which nobody waits for. */
+    private static void assertUses(LockClient client, int watches, int places) throws Exception {
+        get(client.lock("elsewhere").inspectAsync());
+        assertThat(client.core.session().watchCount()).as("watches").isEqualTo(watches);
+        assertThat(client.core.session().followedCount()).as("places").isEqualTo(places);
+    }
+
+    // ---- what it costs
+
+    @Test
+    void taking_and_giving_back_cost_one_request_and_one_transaction_each() throws Exception {
+        LockClient client = bench.behindProxy();
+        for (int i = 0; i < 3; i++) { // the first one makes the lock's nodes too
+            int requests = bench.proxy.requests();
+            long zxid = node.zxid();
+            LockLease lease = client.lock("orders/42/door").acquire();
+            assertThat(lease.token().zxid()).isEqualTo(zxid + 1);
+            assertThat(bench.proxy.requests() - requests).isEqualTo(1);
+            assertUses(client, 0, 1);
+            requests = bench.proxy.requests();
+            assertThat(get(lease.releaseAsync())).isTrue();
+            assertThat(bench.proxy.requests() - requests).isEqualTo(1);
+            assertThat(node.zxid() - zxid).isEqualTo(2);
+            assertUses(client, 0, 0);
+        }
+    }
+
+    @Test
+    void waiting_costs_one_request() throws Exception {
+        LockLease holder = bench.direct().lock("door").acquire();
+        LockClient client = bench.behindProxy();
+        int requests = bench.proxy.requests();
+        CompletableFuture<LockLease> waiting = queueUp(client);
+        until("two in the queue", () -> bench.queued("door") == 2);
+        long zxid = node.zxid();
+        get(holder.releaseAsync());
+        LockLease lease = get(waiting);
+        assertThat(bench.proxy.requests() - requests).isEqualTo(1);
+        assertThat(node.zxid() - zxid).isEqualTo(1);
+        assertThat(lease.isValid()).isTrue();
+        assertUses(client, 0, 1);
+    }
+
+    @Test
+    @Tag("trap-33")
+    void trying_a_held_lock_costs_one_request_and_no_transaction() throws Exception {
+        LockLease holder = bench.direct().lock("door").acquire();
+        LockClient client = bench.behindProxy();
+        int requests = bench.proxy.requests();
+        long zxid = node.zxid();
+        for (int i = 0; i < 10; i++) {
+            assertThat(client.lock("door").tryAcquire()).isEmpty();
+        }
+        assertThat(node.zxid()).isEqualTo(zxid);
+        assertThat(bench.proxy.requests() - requests).isEqualTo(10);
+        get(holder.releaseAsync());
+        Optional<LockLease> lease = client.lock("door").tryAcquire();
+        assertThat(lease).isPresent();
+        assertThat(node.zxid() - zxid).isEqualTo(2);
+    }
+
+    @Test
+    @Tag("trap-38")
+    void several_locks_cost_one_request_and_one_transaction_and_none_if_one_is_held() throws Exception {
+        LockClient client = bench.behindProxy();
+        int requests = bench.proxy.requests();
+        long zxid = node.zxid();
+        MultiLease lease = client.all("a", "b", "c").acquire();
+        assertThat(get(lease.releaseAsync())).isTrue();
+        assertThat(bench.proxy.requests() - requests).isEqualTo(2);
+        assertThat(node.zxid() - zxid).isEqualTo(2);
+        LockLease holder = bench.direct().lock("b").acquire();
+        zxid = node.zxid();
+        requests = bench.proxy.requests();
+        assertThat(client.all("a", "b", "c").tryAcquire()).isEmpty();
+        assertThat(bench.proxy.requests() - requests).isEqualTo(1);
+        assertThat(node.zxid()).isEqualTo(zxid);
+        get(holder.releaseAsync());
+        assertUses(client, 0, 0);
+    }
+
+    @Test
+    @Tag("trap-28")
+    void a_batch_of_readers_is_granted_by_one_transaction_and_asks_for_nothing() throws Exception {
+        LockLease writer = bench.direct().readWriteLock("door").writeLock().acquire();
+        LockClient client = bench.behindProxy();
+        List<CompletableFuture<LockLease>> readers = new ArrayList<>();
+        for (int i = 0; i < 20; i++) {
+            readers.add(client.readWriteLock("door")
+                    .readLock()
+                    .acquireAsync(AcquireOptions.waitForever())
+                    .toCompletableFuture());
+        }
+        until("all in the queue", () -> bench.queued("door") == 21);
+        int requests = bench.proxy.requests();
+        long zxid = node.zxid();
+        get(writer.releaseAsync());
+        for (CompletableFuture<LockLease> reader : readers) {
+            assertThat(get(reader).isValid()).isTrue();
+        }
+        assertThat(bench.proxy.requests()).isEqualTo(requests);
+        assertThat(node.zxid() - zxid).isEqualTo(1);
+    }
+
+    @Test
+    @Tag("trap-33")
+    void permits_cost_one_transaction_to_take_one_to_give_back_and_none_when_there_are_none() throws Exception {
+        DSemaphore pool = bench.behindProxy().semaphore("pool", 2);
+        get(pool.acquire().releaseAsync());
+        long zxid = node.zxid();
+        LockLease first = pool.acquire();
+        assertThat(first.token().zxid()).isEqualTo(zxid + 1);
+        LockLease second = pool.tryAcquire().orElseThrow();
+        assertThat(second.token().zxid()).isEqualTo(zxid + 2);
+        get(second.verify()); // behind the watches on what is held
+        int requests = bench.proxy.requests();
+        assertThat(pool.tryAcquire()).isEmpty();
+        assertThat(bench.proxy.requests() - requests).isEqualTo(1);
+        assertThat(node.zxid()).isEqualTo(zxid + 2);
+        get(first.releaseAsync());
+        get(second.releaseAsync());
+        assertThat(node.zxid()).isEqualTo(zxid + 4);
+    }
+
+    @Test
+    @Tag("trap-07")
+    void permits_whose_answer_is_lost_on_the_way_to_an_older_server_are_found_there() throws Exception {
+        LockClient client = bench.behindProxy();
+        bench.proxy.hideExtension(); // for the next connection
+        bench.proxy.dropNextReplyTo(FaultProxy.TAKE_PERMITS);
+        LockLease lease = client.semaphore("pool", 2).acquire(2);
+        assertThat(bench.proxy.dropped()).isTrue();
+        assertThat(bench.queued("pool/leases")).isEqualTo(2);
+        bench.proxy.dropNextReplyTo(FaultProxy.CREATE);
+        CompletableFuture<LockLease> waiting = client.semaphore("pool", 2)
+                .acquireAsync(AcquireOptions.waitForever())
+                .toCompletableFuture();
+        until("it waits", () -> bench.queued("pool/locks") == 1);
+        assertThat(get(lease.releaseAsync())).isTrue();
+        get(get(waiting).releaseAsync());
+        assertThat(bench.queued("pool/leases") + bench.queued("pool/locks")).isZero();
+    }
+
+    @Test
+    void a_reconnect_costs_no_transaction_but_its_own() throws Exception {
+        LockClient client = bench.behindProxy();
+        LockLease holder = client.lock("door").acquire();
+        List<CompletableFuture<LockLease>> waiting = List.of(queueUp(client), queueUp(client), queueUp(client));
+        // whoever has no answer yet asks again by a transaction
+        until("four places are known", () -> client.core.session().followedCount() == 4);
+        long zxid = node.zxid();
+        bench.proxy.cut();
+        get(holder.verify());
+        assertThat(node.zxid() - zxid).isEqualTo(1);
+        for (CompletableFuture<LockLease> next : waiting) {
+            get(holder.releaseAsync());
+            holder = get(next);
+        }
+        assertUses(client, 0, 1);
+    }
+
+    // ---- giving up
+
+    @Test
+    void a_try_whose_answer_is_lost_holds_what_it_got() throws Exception {
+        LockClient client = bench.behindProxy();
+        bench.proxy.dropNextReplyTo(FaultProxy.ACQUIRE);
+        LockLease lease = client.lock("door").tryAcquire().orElseThrow();
+        assertThat(bench.proxy.dropped()).isTrue();
+        assertThat(bench.queued("door")).isEqualTo(1);
+        get(lease.verify());
+    }
+
+    @Test
+    @Tag("trap-01")
+    void however_many_answers_are_lost_everything_is_had_once_and_nothing_is_left() throws Exception {
+        LockClient client = bench.behindProxy();
+        bench.proxy.dropNextRepliesTo(FaultProxy.ACQUIRE, 20);
+        MultiLease both = client.all("door", "gate").acquire();
+        assertThat(bench.proxy.dropped()).isTrue();
+        assertThat(bench.queued("door")).isEqualTo(1);
+        get(both.releaseAsync());
+        bench.proxy.dropNextRepliesTo(FaultProxy.TAKE_PERMITS, 20);
+        LockLease permits = client.semaphore("pool", 2).acquire(2);
+        assertThat(bench.proxy.dropped()).isTrue();
+        assertThat(bench.queued("pool/leases")).isEqualTo(2);
+        get(permits.releaseAsync());
+        assertThat(bench.queued("door") + bench.queued("gate") + bench.queued("pool/leases"))
+                .isZero();
+    }
+
+    @Test
+    @Tag("trap-01")
+    void what_was_had_by_a_request_that_is_refused_when_it_is_repeated_goes_again() throws Exception {
+        LockClient client = bench.behindProxy();
+        for (WaitTarget goal : WaitTarget.values()) {
+            int request = goal == WaitTarget.PERMITS ? FaultProxy.TAKE_PERMITS : FaultProxy.ACQUIRE;
+            bench.proxy.dropNextReplyTo(request);
+            bench.proxy.refuse();
+            var waiting = goal.ask(client, "busy", AcquireOptions.waitForever());
+            until("its answer is lost", bench.proxy::dropped);
+            assertThat(goal.entries(bench, "busy")).isPositive();
+            bench.proxy.refuseNext(request, FaultProxy.THROTTLED);
+            bench.proxy.heal();
+            assertThatThrownBy(() -> get(waiting)).hasMessageContaining("THROTTLED");
+            until("nothing of it is left", () -> goal.entries(bench, "busy") == 0);
+        }
+    }
+
+    @Test
+    void a_waiter_that_is_cancelled_leaves_and_hears_no_more() throws Exception {
+        LockLease holder = bench.direct().lock("door").acquire();
+        LockClient client = bench.direct();
+        CompletableFuture<LockLease> leaving = queueUp(client);
+        CompletableFuture<LockLease> staying = queueUp(client);
+        until("three in the queue", () -> bench.queued("door") == 3);
+        leaving.cancel(false);
+        until("two in the queue", () -> bench.queued("door") == 2);
+        get(holder.releaseAsync());
+        get(staying).close();
+        until("nobody in the queue", () -> bench.queued("door") == 0);
+        assertUses(client, 0, 0);
+    }
+
+    @Test
+    void a_grant_that_comes_after_the_cancellation_is_given_back() throws Exception {
+        LockClient other = bench.direct();
+        LockClient client = bench.direct();
+        for (int i = 0; i < 200; i++) {
+            LockLease holder = other.lock("door").acquire();
+            CompletableFuture<LockLease> waiting = queueUp(client);
+            holder.close();
+            if (i % 2 == 1 || !waiting.cancel(false)) { // else it had come already, and is ours to give back
+                var unused = waiting.thenAccept(LockLease::close);
+            }
+        }
+        // The queue can be empty while the client's last request is still in flight, so wait for the client first.
+        get(client.lock("elsewhere").inspectAsync());
+        until("the client has no entry", () -> client.core.session().followedCount() == 0);
+        other.lock("door").acquire().close();
+        until("nobody in the queue", () -> bench.queued("door") == 0);
+        assertUses(client, 0, 0);
+    }
+
+    @Test
+    void an_entry_that_is_taken_away_ends_the_hold_and_the_wait() throws Exception {
+        LockClient client = bench.behindProxy();
+        LockLease lease = client.lock("door").acquire();
+        CompletableFuture<LockLease> waiting = queueUp(client);
+        // whoever has no answer yet would ask again, and get a new entry
+        until("two places are known", () -> client.core.session().followedCount() == 2);
+        bench.proxy.refuse();
+        bench.proxy.cut();
+        for (String entry : bench.server.children("/locks/door")) {
+            bench.server.remove("/locks/door/" + entry); // told after the reconnect
+        }
+        bench.proxy.heal();
+        assertThat(get(lease.lost())).isEqualTo(LossReason.ENTRY_REMOVED);
+        assertThatThrownBy(() -> get(waiting)).hasMessageContaining("has been removed");
+    }
+
+    // ---- servers that do not know it
+
+    @Test
+    void a_leader_that_does_not_know_it_yet_is_asked_in_the_old_way() throws Exception {
+        LockClient client = bench.behindProxy();
+        bench.proxy.refuseNext(FaultProxy.ACQUIRE);
+        LockLease lease = client.lock("door").acquire();
+        assertThat(bench.proxy.dropped()).isTrue();
+        assertUses(client, 1, 0);
+        LockLease other = client.lock("other").acquire();
+        assertUses(client, 2, 0); // and is left alone for a while
+        assertThat(get(lease.releaseAsync())).isTrue();
+        assertThat(get(other.releaseAsync())).isTrue();
+    }
+
+    @Test
+    void holds_and_waits_go_on_in_the_old_way_on_a_server_that_does_not_know_it() throws Exception {
+        LockLease first = bench.direct().lock("door").acquire();
+        LockClient client = bench.behindProxy();
+        LockLease held = client.lock("held").acquire();
+        CompletableFuture<LockLease> waiting = queueUp(client);
+        until("two in the queue", () -> bench.queued("door") == 2);
+        assertUses(client, 0, 2);
+        bench.proxy.hideExtension();
+        bench.proxy.cut();
+        get(held.verify());
+        until(
+                "its predecessor and its own entry are watched",
+                () -> client.core.session().watchCount() == 2);
+        assertThat(waiting).isNotDone();
+        get(first.releaseAsync());
+        assertThat(get(waiting).isValid()).isTrue();
+        bench.server.remove(
+                "/locks/held/" + bench.server.children("/locks/held").get(0));
+        assertThat(get(held.lost())).isEqualTo(LossReason.ENTRY_REMOVED);
+    }
+
+    @Test
+    void an_answer_that_is_lost_on_the_way_to_such_a_server_is_found_there() throws Exception {
+        LockClient client = bench.behindProxy();
+        bench.proxy.hideExtension(); // for the next connection
+        bench.proxy.dropNextReplyTo(FaultProxy.ACQUIRE);
+        LockLease lease = client.lock("door").acquire();
+        assertThat(bench.proxy.dropped()).isTrue();
+        assertThat(bench.queued("door")).isEqualTo(1);
+        assertUses(client, 1, 0);
+        assertThat(get(lease.releaseAsync())).isTrue();
+    }
+
+    @Test
+    void a_request_that_waited_for_a_connection_goes_the_old_way_there_too() throws Exception {
+        LockClient client = bench.behindProxy();
+        bench.proxy.hideExtension();
+        bench.proxy.refuse();
+        bench.proxy.cut();
+        until("it has noticed", () -> client.state() == ConnectionState.SUSPENDED);
+        CompletableFuture<LockLease> waiting = queueUp(client);
+        List<ConnectionState> states = new CopyOnWriteArrayList<>();
+        CompletableFuture<Boolean> listening = new CompletableFuture<>();
+        client.core.onLoop(() -> {
+            client.core.session().addListener((state, session) -> states.add(state));
+            listening.complete(true);
+        });
+        get(listening); // else it might hear of the connection before
+        bench.proxy.heal();
+        assertThat(get(get(waiting).releaseAsync())).isTrue();
+        assertThat(client.core.session().mayBeExtended()).isFalse();
+        assertThat(states).as("it sent nothing for which it was shut out").containsExactly(ConnectionState.CONNECTED);
+    }
+}

@@ -1,0 +1,214 @@
+package io.latchkey.server;
+
+import static io.latchkey.server.EmbeddedNodes.create;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.latchkey.zab.codec.QuorumFormat;
+import io.latchkey.zab.core.QuorumConfig;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
+import org.apache.zookeeper.ZooKeeper;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Whole nodes whose disks were damaged while they were down. */
+class CorruptDiskTest {
+    private static final String MEMBERS = "/latchkey/members";
+    private static final List<String> PATHS = List.of("/first", "/damaged", "/last");
+
+    /** Together a second: servers that have met elect within a tenth of it. */
+    private static final int MOMENTS = 20;
+
+    private static final long MOMENT_NANOS = 50_000_000;
+
+    @TempDir
+    Path dir;
+
+    private EmbeddedNodes nodes = EmbeddedNodes.alone();
+
+    @AfterEach
+    void stopAll() throws Exception {
+        nodes.close();
+    }
+
+    private Path data(int id) {
+        return dir.resolve("node-" + id);
+    }
+
+    private void start(int id) throws Exception {
+        nodes.start(id, data(id), Map.of());
+    }
+
+    private void startThree() throws Exception {
+        nodes = EmbeddedNodes.three();
+        for (int id = 1; id <= 3; id++) {
+            start(id);
+        }
+        nodes.awaitLeader();
+    }
+
+    private Path lastSegment(int id) throws IOException {
+        try (Stream<Path> files = Files.list(data(id).resolve("journal"))) {
+            List<Path> active = files.filter(f -> f.toString().endsWith(".cq4")).toList();
+            assertThat(active).hasSize(1);
+            return active.get(0);
+        }
+    }
+
+    /** The first record of the last segment that has this text, all of it durable. */
+    private void damage(int id, String text) throws IOException {
+        try (FileChannel file = FileChannel.open(lastSegment(id), StandardOpenOption.READ, StandardOpenOption.WRITE)) {
+            ByteBuffer all = ByteBuffer.allocate(1 << 20);
+            file.read(all, 0);
+            int middle = new String(all.array(), StandardCharsets.ISO_8859_1).indexOf(text);
+            assertThat(middle).isPositive();
+            file.write(ByteBuffer.wrap(new byte[] {'?'}), middle);
+        }
+    }
+
+    private void write(int id) throws Exception {
+        try (ZooKeeper client = nodes.connect(id)) {
+            for (String path : PATHS) {
+                create(client, path);
+            }
+        }
+    }
+
+    /** That node has all of it, which a write through another one does not promise. */
+    private void assertWritten(int id) throws Exception {
+        try (ZooKeeper client = nodes.connect(id)) {
+            client.sync("/", (code, path, context) -> {}, null);
+            for (String path : PATHS) {
+                assertThat(client.exists(path, false)).as(path).isNotNull();
+            }
+        }
+    }
+
+    @Test
+    void the_others_repair_a_node_which_then_counts_again() throws Exception {
+        startThree();
+        write(1);
+        int victim = nodes.awaitLeader() == 2 ? 1 : 2;
+        assertWritten(victim);
+        nodes.stop(victim);
+        damage(victim, "LJ"); // the head of the segment: nobody can tell what it said
+        start(victim);
+        try (ZooKeeper client = nodes.connect(victim)) {
+            client.sync("/", (code, path, context) -> {}, null);
+            assertThat(client.getData("/damaged", false, null)).isNotNull();
+        }
+        assertThat(data(victim).resolve("damaged-1/reason.txt")).content().contains("the journal is corrupt");
+        assertThat(data(victim).resolve("damaged-1/journal")).isDirectoryContaining("glob:**.cq4");
+
+        // readmitted: with one of the others down it is needed for the quorum
+        int third = nodes.awaitLeader() == 3 ? 1 + 2 - victim : 3;
+        try (ZooKeeper client = nodes.connect(victim)) {
+            awaitVote(client, victim);
+        }
+        nodes.stop(third);
+        try (ZooKeeper client = nodes.connect(victim)) {
+            create(client, "/with-the-repaired-one");
+        }
+    }
+
+    @Test
+    void damaged_nodes_give_each_other_what_they_have_lost() throws Exception {
+        startThree();
+        write(1);
+        for (int id = 1; id <= 3; id++) {
+            assertWritten(id);
+        }
+        for (int id = 1; id <= 3; id++) {
+            nodes.stop(id);
+        }
+        damage(1, "/first");
+        damage(2, "/damaged");
+        start(1);
+        assertThat(nodes.http(1, "GET", "/readyz?verbose").body())
+                .contains("the journal is corrupt")
+                .contains("is fetching proposal");
+        start(2);
+        start(3);
+        nodes.awaitLeader();
+        for (int id = 1; id <= 3; id++) {
+            assertWritten(id);
+            assertThat(data(id).resolve("damaged-1")).doesNotExist();
+        }
+    }
+
+    /** Until the configuration names another disk of this server than its first one, and is settled. */
+    private static void awaitVote(ZooKeeper client, int id) throws TimeoutException {
+        EmbeddedNodes.until("server " + id + " votes again", () -> {
+            if (client.exists(MEMBERS, false) == null) {
+                return false;
+            }
+            QuorumConfig config = QuorumFormat.decode(client.getData(MEMBERS, false, null));
+            return !config.isJoint()
+                    && Objects.requireNonNull(config.member(id)).disk() != 0;
+        });
+    }
+
+    /** Whether a node has heard from another one that it looks for a leader. */
+    private boolean knowsLooking(int id, int other) {
+        return nodes.cluster(id).getJsonArray("servers").stream()
+                .map(JsonObject.class::cast)
+                .anyMatch(server -> server.getInteger("serverId") == other
+                        && server.getString("role").equals("LOOKING"));
+    }
+
+    @Test
+    void an_emptied_node_does_not_help_to_elect_who_lacks_what_it_forgot() throws Exception {
+        startThree();
+        int knowing = nodes.awaitLeader();
+        int lagging = knowing == 3 ? 2 : 3;
+        int wiped = 1 + 2 + 3 - lagging - knowing;
+        nodes.stop(lagging);
+        write(knowing);
+        nodes.stop(wiped);
+        nodes.stop(knowing);
+        try (Stream<Path> all = Files.walk(data(wiped))) {
+            for (Path path : all.sorted(Comparator.reverseOrder()).toList()) {
+                Files.delete(path);
+            }
+        }
+        start(wiped);
+        start(lagging);
+        EmbeddedNodes.until(
+                "both know that the other looks", () -> knowsLooking(wiped, lagging) && knowsLooking(lagging, wiped));
+        for (int i = 0; i < MOMENTS; i++) {
+            assertThat(nodes.leader()).as("one that knows nothing of /last").isZero();
+            LockSupport.parkNanos(MOMENT_NANOS);
+        }
+        start(knowing);
+        nodes.awaitLeader();
+        try (ZooKeeper client = nodes.connect(lagging)) {
+            client.sync("/", (code, path, context) -> {}, null);
+            assertThat(client.exists("/last", false)).isNotNull();
+        }
+    }
+
+    @Test
+    void a_node_alone_refuses_and_changes_nothing() throws Exception {
+        start(1);
+        write(1);
+        nodes.stop(1);
+        damage(1, "/damaged");
+        assertThatThrownBy(() -> start(1)).hasMessageContaining("the journal is corrupt");
+        assertThat(data(1).resolve("damaged-1")).doesNotExist();
+    }
+}

@@ -1,0 +1,76 @@
+package io.latchkey.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.latchkey.server.settings.Setting;
+import io.latchkey.server.settings.Settings;
+import io.latchkey.server.settings.SettingsLoader;
+import io.latchkey.zab.runtime.EngineConfig;
+import io.latchkey.zab.storage.DiskConfig;
+import io.latchkey.zab.tree.DataTree;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What a server takes of its disk follows the disk's size; what operators set reaches the engine. */
+class NodeComponentFactoryTest {
+    private static final DiskConfig USUAL = DiskConfig.of(Path.of("data"));
+    private static final long MIB = 1 << 20;
+
+    @Test
+    void a_claim_of_256_mib_has_room_for_writes() {
+        long disk = 256 * MIB;
+        long segment = NodeComponentFactory.segmentBytes(USUAL, disk);
+        long free = NodeComponentFactory.freeBytesMin(USUAL, disk);
+        assertThat(segment).isEqualTo(8 * MIB);
+        assertThat(free).isBetween(25 * MIB, 26 * MIB);
+    }
+
+    @Test
+    void a_large_disk_changes_nothing() {
+        long disk = 100L << 30;
+        assertThat(NodeComponentFactory.segmentBytes(USUAL, disk)).isEqualTo(USUAL.segmentBytes());
+        assertThat(NodeComponentFactory.freeBytesMin(USUAL, disk)).isEqualTo(256 * MIB);
+    }
+
+    /** In a {@code zoo.cfg} these are globalOutstandingLimit and znode.container.checkIntervalMs. */
+    @Test
+    void waiting_writes_and_the_check_of_containers_are_as_operators_set_them() throws Exception {
+        Map<Setting<?>, String> set =
+                Map.of(Settings.ENGINE_PENDING_MAX, "77", Settings.ENGINE_CONTAINER_CHECK_MS, "5000");
+        EngineConfig engine =
+                new NodeComponentFactory(ServerConfig.of(SettingsLoader.load(null, Map.of(), set))).engine();
+        assertThat(engine.pendingMax()).isEqualTo(77);
+        assertThat(engine.containerCheckTicks() * engine.tickMs()).isEqualTo(5_000);
+    }
+
+    /** People copy them into commands. */
+    @Test
+    void addresses_of_ipv6_are_told_in_brackets() throws Exception {
+        Map<Setting<?>, String> set = Map.of(Settings.CLIENT_ADDRESS, "::1", Settings.HTTP_ADDRESS, "::1");
+        NodeComponentFactory parts =
+                new NodeComponentFactory(ServerConfig.of(SettingsLoader.load(null, Map.of(), set)));
+        assertThat(parts.summary(2181, 0, 8080, 0)).contains("clients at [::1]:2181", "http://[::1]:8080");
+    }
+
+    /** Curator and whoever calls reconfig go to these. */
+    @Test
+    void clients_read_the_addresses_that_a_zoo_cfg_names_itself(@TempDir Path dir) throws Exception {
+        Files.writeString(dir.resolve("myid"), "2");
+        String servers = """
+                server.1=127.0.0.1:2888:3888:participant;127.0.0.1:2181
+                server.2=127.0.0.1:2889:3889:participant;127.0.0.1:2182
+                server.3=127.0.0.1:2890:3890:participant;127.0.0.1:2183
+                """;
+        Path file = Files.writeString(dir.resolve("zoo.cfg"), "dataDir=" + dir + "\n" + servers);
+        Map<String, String> authenticated =
+                Map.of("LATCHKEY_PEERS_CLUSTER", "blue", "LATCHKEY_PEERS_SECRET", "a secret of many characters");
+        NodeComponentFactory parts =
+                new NodeComponentFactory(ServerConfig.of(SettingsLoader.load(file, authenticated, Map.of())));
+        assertThat(new String(parts.membership().zooKeeperText(DataTree.empty()), StandardCharsets.UTF_8))
+                .startsWith(servers + "version=");
+    }
+}

@@ -1,0 +1,360 @@
+package io.latchkey.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.latchkey.client.testing.Waiting;
+import io.latchkey.server.security.authz.PermissionTable;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.Watcher.Event.KeeperState;
+import org.apache.zookeeper.ZooDefs.Ids;
+import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.admin.ZooKeeperAdmin;
+import org.apache.zookeeper.data.Stat;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What one server is told about users counts at the others. All tests share three servers. */
+class ReplicatedAccessTest extends ThreeServerTestBase {
+    /** Nobody learns by trying which users there are. */
+    @Test
+    @Tag("access-10")
+    void who_is_unknown_disabled_or_mistaken_gets_the_same_answer() {
+        assertThat(put(1, ACCESS + "users/off", user("viewer").put("disabled", true), BY_KEY)
+                        .statusCode())
+                .isEqualTo(200);
+        for (int id : ALL) {
+            List<String> answers = Stream.of(
+                            basic("nobody-here", PASSWORD), basic("ann", "wrong horse"), basic("off", PASSWORD))
+                    .map(who -> send(id, "GET", "/api/v1/namespaces", "", "Authorization", who))
+                    .map(answer -> answer.statusCode() + answer.body())
+                    .distinct()
+                    .toList();
+            assertThat(answers).singleElement().asString().startsWith("401").contains("invalid user name or password");
+        }
+    }
+
+    @Test
+    @Tag("access-12")
+    void a_new_password_ends_sign_ins_and_connections_at_the_other_servers() throws Exception {
+        put(1, ACCESS + "users/hal", user("viewer"), BY_KEY);
+        sync(2);
+        JsonObject credentials = new JsonObject().put("user", "hal").put("password", PASSWORD);
+        String set = send(2, "POST", ACCESS + "sign-in", credentials.encode())
+                .headers()
+                .firstValue("Set-Cookie")
+                .orElseThrow();
+        String cookie = set.substring(0, set.indexOf(';'));
+        assertThat(send(3, "GET", "/api/v1/namespaces", "", "Cookie", cookie).statusCode())
+                .isEqualTo(200);
+        try (ZooKeeper client = signedIn(3, "hal")) {
+            assertThat(client.getChildren("/config/orders", false)).contains("first");
+            put(1, ACCESS + "users/hal", user("viewer").put("password", "another horse"), BY_KEY);
+            sync(3);
+            assertThat(send(3, "GET", "/api/v1/namespaces", "", "Cookie", cookie)
+                            .statusCode())
+                    .isEqualTo(401);
+            until("the session is over", () -> {
+                try {
+                    client.getChildren("/config/orders", false);
+                    return false;
+                } catch (KeeperException.SessionExpiredException e) {
+                    return true;
+                } catch (KeeperException.ConnectionLossException e) {
+                    return false; // it is told when it connects again
+                }
+            });
+        }
+    }
+
+    /** Each change is decided on all that were made before it, wherever they were made. */
+    @Test
+    @Tag("access-13")
+    void of_two_administrators_who_are_removed_at_the_same_time_one_stays() {
+        for (int round = 0; round < 5; round++) {
+            assertThat(put(1, ACCESS + "users/bob", user("admin"), BY_KEY).statusCode())
+                    .isEqualTo(200);
+            CompletableFuture<Integer> ann =
+                    CompletableFuture.supplyAsync(() -> status(2, "DELETE", ACCESS + "users/ann", BY_KEY));
+            CompletableFuture<Integer> bob =
+                    CompletableFuture.supplyAsync(() -> status(3, "DELETE", ACCESS + "users/bob", BY_KEY));
+            assertThat(List.of(ann.join(), bob.join())).containsExactlyInAnyOrder(204, 409);
+            assertThat(put(1, ACCESS + "users/ann", user("admin"), BY_KEY).statusCode())
+                    .isEqualTo(200);
+        }
+        status(1, "DELETE", ACCESS + "users/bob", BY_KEY);
+    }
+
+    @Test
+    @Tag("access-19")
+    void a_token_that_one_server_has_revoked_administers_nothing_at_another() throws Exception {
+        JsonObject wish = new JsonObject().put("name", "brief").put("roles", new JsonArray(List.of("admin")));
+        JsonObject rules = new JsonObject().put("rules", new JsonArray(List.of("read orders/")));
+        for (int round = 0; round < 10; round++) {
+            JsonObject made = new JsonObject(send(1, "POST", ACCESS + "tokens", wish.encode(), "Authorization", BY_KEY)
+                    .body());
+            String token = "Bearer " + made.getString("token");
+            assertThat(put(3, ACCESS + "roles/before", rules, token).statusCode())
+                    .isEqualTo(200);
+            assertThat(status(1, "DELETE", ACCESS + "tokens/" + made.getString("id"), BY_KEY))
+                    .isEqualTo(204);
+            assertThat(put(3, ACCESS + "roles/after", rules, token).statusCode())
+                    .as("at once")
+                    .isEqualTo(401);
+            sync(3);
+            assertThat(status(3, "GET", "/api/v1/namespaces", token)).isEqualTo(401);
+        }
+        assertThat(send(3, "GET", ACCESS + "roles", "", "Authorization", BY_KEY).body())
+                .contains("before")
+                .doesNotContain("after");
+    }
+
+    /** The leader decides it, whatever the server knows that was asked. */
+    @Test
+    @Tag("access-21")
+    void nobody_gives_what_another_server_has_just_taken_from_him() throws Exception {
+        role("wide", "read orders/", "write orders/");
+        role("narrow", "read orders/");
+        String wish = new JsonObject()
+                .put("name", "mine")
+                .put("roles", new JsonArray(List.of("wide")))
+                .encode();
+        String fay = basic("fay", PASSWORD);
+        JsonObject narrow = new JsonObject().put("roles", new JsonArray(List.of("narrow")));
+        for (int id : ALL) {
+            put(1, ACCESS + "users/fay", user("wide"), BY_KEY);
+            sync(id);
+            assertThat(send(id, "POST", ACCESS + "tokens", wish, "Authorization", fay)
+                            .statusCode())
+                    .isEqualTo(201);
+            put(1, ACCESS + "users/fay", narrow, BY_KEY);
+            assertThat(send(id, "POST", ACCESS + "tokens", wish, "Authorization", fay)
+                            .statusCode())
+                    .isEqualTo(403);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "namespaces/orders/keys",
+                "namespaces/orders/values",
+                "search?q=orders",
+                "tree?path=/config/orders",
+                "tree?path=/latchkey/history/orders"
+            })
+    @Tag("access-24")
+    void each_server_shows_the_same_part_to_who_may_read_it(String list) throws Exception {
+        String dan = "Bearer " + token("dan", "read orders/db/").getString("token");
+        for (String key : List.of("db/url", "hidden")) {
+            assertThat(status(2, "PUT", KEYS + key, BY_KEY)).isIn(200, 201);
+        }
+        for (int id : ALL) {
+            sync(id);
+            assertThat(get(id, "/api/v1/" + list, dan).body())
+                    .as("server %d", id)
+                    .contains("db")
+                    .doesNotContain("hidden");
+        }
+    }
+
+    /** It is asked at one server, and done at the next. */
+    @Test
+    @Tag("access-29")
+    void what_one_server_explains_happens_at_the_others() throws Exception {
+        String eva = "Bearer "
+                + token("eva", "read orders/", "write orders/a", "administer shop/")
+                        .getString("token");
+        for (String key : List.of("orders/keys/a", "orders/keys/ab", "shop/keys/a", "billing/keys/a")) {
+            for (int id : ALL) {
+                int other = id % 3 + 1;
+                String target = key.replace("/keys", "");
+                for (String verb : List.of("read", "write")) {
+                    boolean allowed = json(get(id, ACCESS + "explain?verb=" + verb + "&target=" + target, eva))
+                            .getBoolean("allowed");
+                    int status = status(other, verb.equals("read") ? "GET" : "PUT", "/api/v1/namespaces/" + key, eva);
+                    assertThat(status != 403)
+                            .as("%s %s at server %d: %d", verb, target, other, status)
+                            .isEqualTo(allowed);
+                }
+            }
+        }
+    }
+
+    @Test
+    @Tag("access-28")
+    void each_server_refuses_the_same_to_who_has_no_rights() throws Exception {
+        String nobody = "Bearer " + token("zoe").getString("token");
+        for (PermissionTable.Line line : PermissionTable.read()) {
+            for (String request : line.byHttp()) {
+                String path = request.substring(request.indexOf(' ') + 1)
+                        .replaceFirst("/(value|history)$", "/$1?key=first")
+                        .replace("{namespace}", "orders")
+                        .replaceAll("\\{\\w+}", "first");
+                if (!request.startsWith("GET") || line.rule().isEmpty() || path.matches("/metrics|/commands.*")) {
+                    continue;
+                }
+                for (int id : ALL) {
+                    HttpResponse<String> answer = get(id, "/api/v1" + path, nobody);
+                    assertThat(answer.statusCode())
+                            .as("%s at server %d", request, id)
+                            .isEqualTo(403);
+                    assertThat(answer.body()).doesNotContain("pbkdf2");
+                }
+            }
+        }
+    }
+
+    private List<JsonObject> records(int id, String target) {
+        JsonArray records = new JsonObject(
+                        send(id, "GET", ACCESS + "audit?target=" + target, "", "Authorization", BY_KEY)
+                                .body())
+                .getJsonArray("records");
+        return records.stream().map(JsonObject.class::cast).toList();
+    }
+
+    @Test
+    @Tag("access-39")
+    void each_change_has_one_record_whichever_way_it_came() throws Exception {
+        assertThat(status(2, "PUT", KEYS + "by-http", basic("ann", PASSWORD))).isEqualTo(201);
+        try (ZooKeeper client = signedIn(3, "ann")) {
+            client.create("/config/orders/by-client", new byte[] {1}, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+        }
+        for (int id : ALL) {
+            sync(id);
+            assertThat(records(id, "config:orders/by-http"))
+                    .singleElement()
+                    .satisfies(record -> assertThat(List.of(record.getString("who"), record.getString("door")))
+                            .containsExactly("ann", "http"));
+            assertThat(records(id, "config:orders/by-client"))
+                    .singleElement()
+                    .satisfies(record -> assertThat(
+                                    List.of(record.getString("who"), record.getString("door"), record.getString("way")))
+                            .containsExactly("ann", "client port", "client port"));
+        }
+    }
+
+    /** An observer that is not there comes and goes, by each of the two ways. */
+    @Test
+    @Tag("access-39")
+    void each_change_of_members_has_one_record_too() throws Exception {
+        int before = records(2, "members").size();
+        try (ZooKeeperAdmin admin = new ZooKeeperAdmin("127.0.0.1:" + clientPort(3), 40_000, event -> {})) {
+            admin.addAuthInfo("digest", ("ann:" + PASSWORD).getBytes(StandardCharsets.UTF_8));
+            admin.reconfigure("server.9=127.0.0.1:1:1:observer;1", null, null, -1, new Stat());
+        }
+        assertThat(status(2, "DELETE", "/api/v1/cluster/members/9", basic("ann", PASSWORD)))
+                .isEqualTo(200);
+        until("both are recorded", () -> records(2, "members").size() >= before + 2);
+        assertThat(records(2, "members"))
+                .hasSize(before + 2)
+                .allMatch(record -> record.getString("who").equals("ann"))
+                .extracting(record -> record.getString("door"))
+                .startsWith("http", "client port");
+    }
+
+    /** Who asks again does not know whether the first request was carried out; the records do. */
+    @Test
+    @Tag("access-39")
+    void changes_while_the_leader_goes_have_as_many_records_as_versions() throws Exception {
+        int leader = leader();
+        int follower = leader % 3 + 1;
+        List<CompletableFuture<Integer>> answers = new ArrayList<>();
+        for (int i = 0; i < 60; i++) {
+            String path = KEYS + "late" + i;
+            answers.add(CompletableFuture.supplyAsync(() -> status(follower, "PUT", path, basic("ann", PASSWORD))));
+            if (i == 20) {
+                stop(leader);
+            }
+        }
+        int made = 0;
+        for (int i = 0; i < answers.size(); i++) {
+            int answer = answers.get(i).join();
+            int there =
+                    status(follower, "GET", KEYS + "late" + i + "?consistency=linearizable", basic("ann", PASSWORD));
+            assertThat(there)
+                    .as("late" + i + " was answered " + answer)
+                    .isIn(answer == 201 ? List.of(200) : List.of(200, 404));
+            assertThat(records(follower, "config:orders/late" + i)).hasSize(there == 200 ? 1 : 0);
+            made += there == 200 ? 1 : 0;
+        }
+        assertThat(made).as("before the leader went, and after").isGreaterThan(20);
+        start(leader);
+        until("it serves again", () -> status(leader, "GET", "/readyz", "") == 200);
+    }
+
+    @Test
+    @Tag("access-41")
+    void a_session_is_not_taken_over_without_its_password() throws Exception {
+        try (ZooKeeper owner = signedIn(1, "ann")) {
+            owner.create("/mine", null, Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
+            byte[] wrong = owner.getSessionPasswd().clone();
+            wrong[0] ^= 1;
+            CompletableFuture<KeeperState> refused = new CompletableFuture<>();
+            try (ZooKeeper thief = new ZooKeeper(
+                    "127.0.0.1:" + clientPort(2),
+                    40_000,
+                    event -> refused.complete(event.getState()),
+                    owner.getSessionId(),
+                    wrong)) {
+                assertThat(Waiting.get(refused)).isEqualTo(KeeperState.Expired);
+            }
+            assertThat(owner.exists("/mine", false).getEphemeralOwner()).isEqualTo(owner.getSessionId());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"super", "x509", "sasl", "world"})
+    @Tag("access-42")
+    void nobody_is_what_he_only_says_he_is(String scheme) throws Exception {
+        expectRefusal(2, scheme, "ann");
+    }
+
+    @Test
+    @Tag("access-47")
+    void without_a_setting_nobody_is_the_super_user() throws Exception {
+        for (String password : List.of("super:super", "super:admin", "super:")) {
+            try (ZooKeeper client = connect(1)) {
+                client.addAuthInfo("digest", password.getBytes(StandardCharsets.UTF_8));
+                assertThatThrownBy(() -> client.getChildren("/config/orders", false))
+                        .isInstanceOf(KeeperException.NoAuthException.class);
+            }
+        }
+    }
+
+    /** Only proxies that the settings name are believed. */
+    @Test
+    @Tag("access-49")
+    void an_address_that_a_client_claims_is_not_its_own() {
+        for (String claim : List.of("X-Forwarded-For", "Forwarded", "X-Real-IP")) {
+            String key = "from-" + claim.toLowerCase(Locale.ROOT);
+            assertThat(send(
+                                    1,
+                                    "PUT",
+                                    KEYS + key,
+                                    "1",
+                                    "Authorization",
+                                    basic("ann", PASSWORD),
+                                    claim,
+                                    claim.equals("Forwarded") ? "for=192.0.2.7" : "192.0.2.7")
+                            .statusCode())
+                    .isEqualTo(201);
+            assertThat(records(1, "config:orders/" + key))
+                    .singleElement()
+                    .extracting(record -> record.getString("from"))
+                    .isEqualTo("127.0.0.1");
+        }
+    }
+}

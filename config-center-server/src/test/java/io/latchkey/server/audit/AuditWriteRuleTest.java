@@ -1,0 +1,187 @@
+package io.latchkey.server.audit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.latchkey.protocol.ErrorCode;
+import io.latchkey.server.security.account.AccessChange;
+import io.latchkey.server.security.authz.ClientPortAuthorizer;
+import io.latchkey.server.security.authz.Identity;
+import io.latchkey.server.security.authz.RequestAttribution;
+import io.latchkey.server.security.authz.Resource;
+import io.latchkey.server.security.authz.Role;
+import io.latchkey.server.security.authz.User;
+import io.latchkey.zab.tree.Acl;
+import io.latchkey.zab.tree.Caller;
+import io.latchkey.zab.tree.CreateMode;
+import io.latchkey.zab.tree.DataTree;
+import io.latchkey.zab.tree.Leader;
+import io.latchkey.zab.tree.NodeKind;
+import io.latchkey.zab.tree.Request;
+import io.latchkey.zab.tree.Result;
+import io.latchkey.zab.tree.Txn;
+import io.latchkey.zab.tree.WriteRule;
+import io.latchkey.zab.tree.ZNode;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** What the audit trail keeps. */
+@Tag("e2e")
+class AuditWriteRuleTest {
+    private static final int KEPT = 3;
+    private static final Caller ED = new RequestAttribution("ed", "192.0.2.7", RequestAttribution.HTTP).caller();
+
+    private final Leader leader = new Leader(new ClientPortAuthorizer(), new AuditWriteRule(KEPT));
+
+    private static void makeUser(Leader leader, String name, String role) {
+        leader.in(0).as(new RequestAttribution("ann", "192.0.2.1", RequestAttribution.HTTP).caller());
+        leader.submit(new Request.Multi(AccessChange.plan(
+                leader.tree(), change -> change.put(new User(name, "hash", null, List.of(role), false)))));
+    }
+
+    private static void publish(Leader leader, String... paths) {
+        leader.in(0).as(ED);
+        List<Request> ops = new ArrayList<>();
+        for (String path : paths) {
+            ops.add(
+                    leader.tree().node(path) == null
+                            ? new Request.Create(path, new byte[0], Acl.OPEN, CreateMode.PERSISTENT)
+                            : new Request.SetData(path, new byte[0], Request.ANY_VERSION));
+        }
+        assertThat(leader.submit(new Request.Multi(ops)).error()).isEqualTo(ErrorCode.OK);
+    }
+
+    private static List<String> targets(Leader leader) {
+        return AuditTrail.newest(leader.tree(), record -> true, Integer.MAX_VALUE).stream()
+                .map(AuditRecord::target)
+                .toList();
+    }
+
+    @Test
+    void the_newest_stay_and_no_client_changes_them() {
+        for (String name : List.of("ann", "ben", "cid", "dan", "eve")) {
+            makeUser(leader, name, Role.ADMIN);
+        }
+        assertThat(targets(leader)).containsExactly("user eve", "user dan", "user cid");
+        assertThat(leader.tree().node(AuditTrail.PATH).childNames()).hasSize(KEPT);
+
+        leader.open(1).in(1).as(ClientPortAuthorizer.signedIn(Leader.NOBODY, Identity.user("ann")));
+        for (Request forbidden : List.of(
+                new Request.Delete(AuditTrail.path(4), Request.ANY_VERSION),
+                new Request.SetData(AuditTrail.path(4), new byte[0], Request.ANY_VERSION),
+                new Request.SetData(AuditTrail.PATH, new byte[0], Request.ANY_VERSION))) {
+            assertThat(leader.submit(forbidden)).isEqualTo(new Result.Failed(ErrorCode.NO_AUTH));
+        }
+        assertThat(targets(leader)).containsExactly("user eve", "user dan", "user cid");
+    }
+
+    @Test
+    @Tag("access-61")
+    void however_much_an_editor_changes_what_administrators_did_stays() {
+        Leader busy = new Leader(new AuditWriteRule(
+                AuditTrail.KEPT, Map.of(AuditRetentionClass.ADMINISTRATION, 2, AuditRetentionClass.CHANGES, 3)));
+        for (String name : List.of("ann", "ben", "cid")) {
+            makeUser(busy, name, Role.ADMIN);
+        }
+        publish(busy, "/config", "/config/orders", "/config/orders/a");
+        for (int i = 0; i < AuditTrail.KEPT + 10; i++) {
+            publish(busy, "/config/orders/a");
+        }
+        List<String> targets = targets(busy);
+        assertThat(targets)
+                .hasSize(AuditTrail.KEPT + 5)
+                .endsWith("config:orders/a", "config:orders/a", "config:orders/a", "user cid", "user ben");
+        assertThat(busy.tree().node(AuditTrail.PATH).childCount()).isEqualTo(targets.size());
+
+        List<AuditRecord> all = AuditTrail.after(busy.tree(), AuditPosition.START, Integer.MAX_VALUE);
+        assertThat(all.subList(0, 4))
+                .extracting(record -> record.number() + " " + record.target())
+                .as("what is gone is told")
+                .containsExactly("0 audit trail", "1 user ben", "2 user cid", "11 audit trail");
+        assertThat(all.get(3).json().getString("result")).isEqualTo("records 3 to 11 are no longer retained");
+        assertThat(AuditTrail.after(busy.tree(), AuditPosition.of(all.get(all.size() - 3)), Integer.MAX_VALUE))
+                .isEqualTo(all.subList(all.size() - 2, all.size()));
+    }
+
+    @Test
+    @Tag("access-61")
+    void a_large_release_is_few_records_that_name_all_keys() {
+        Leader large = new Leader(new AuditWriteRule(AuditTrail.KEPT));
+        makeUser(large, "ann", Role.ADMIN);
+        publish(large, "/config", "/config/orders");
+        String[] keys = IntStream.range(0, 1_000)
+                .mapToObj(i -> "/config/orders/limit." + i)
+                .toArray(String[]::new);
+        publish(large, keys);
+        List<AuditRecord> records = AuditTrail.newest(large.tree(), record -> record.isOf("orders/limit.7"), 10);
+        assertThat(records).singleElement().satisfies(record -> {
+            assertThat(record.isAbout("config:orders/limit.7")).isTrue();
+            assertThat(record.json().getString("target")).isEqualTo("config:orders/");
+            assertThat(record.json().getString("detail")).contains(" keys: limit.0, limit.1, ");
+            assertThat(record.forWhoKnows("orders/limit.7"::equals).json().getString("detail"))
+                    .isEqualTo("1 key: limit.7");
+            assertThat(record.forWhoKnows("orders/other"::equals)).isNull();
+        });
+        assertThat(AuditTrail.newest(large.tree(), record -> true, 100)).hasSizeLessThan(10);
+        for (String key : List.of("orders/limit.0", "orders/limit.999")) {
+            assertThat(AuditTrail.newest(large.tree(), record -> record.isOf(key), 10))
+                    .hasSize(1);
+        }
+    }
+
+    /** Of the releases before: it knows one kind of records, and numbers them in the same way. */
+    private static final class EarlierRule implements WriteRule {
+        @Override
+        public List<Txn> also(DataTree before, Txn op, Context context) {
+            ZNode trail = before.node(AuditTrail.PATH);
+            if (trail == null || !(op instanceof Txn.SetData set) || !set.path().startsWith("/config/")) {
+                return List.of();
+            }
+            byte[] record = ("{\"who\":\"ed\",\"from\":\"\",\"door\":\"http\",\"action\":\"change\",\"target\":\""
+                            + Resource.path(set.path()) + "\",\"result\":\"done\"}")
+                    .getBytes(StandardCharsets.UTF_8);
+            List<Txn> txns = new ArrayList<>();
+            txns.add(new Txn.Create(
+                    AuditTrail.path(trail.createCount()), record, AccessChange.SERVER_ONLY, NodeKind.PERSISTENT, 0));
+            String oldest = AuditTrail.path(trail.createCount() - KEPT);
+            if (before.node(oldest) != null) {
+                txns.add(new Txn.Delete(oldest));
+            }
+            return txns;
+        }
+    }
+
+    /** During an upgrade, servers of both releases may lead in turn. */
+    @Test
+    void a_trail_of_an_earlier_release_goes_on_and_nothing_stays_for_ever() {
+        Leader now = new Leader(new AuditWriteRule(
+                KEPT, Map.of(AuditRetentionClass.ADMINISTRATION, 2, AuditRetentionClass.CHANGES, 1)));
+        for (String name : List.of("ann", "ben", "cid", "dan")) {
+            makeUser(now, name, Role.ADMIN);
+        }
+        publish(now, "/config", "/config/orders", "/config/orders/a");
+        Leader earlier = new Leader(new EarlierRule());
+        earlier.goOnWith(now);
+        for (int i = 0; i < 5; i++) {
+            publish(earlier, "/config/orders/a");
+        }
+        now.goOnWith(earlier);
+        for (int i = 0; i < 2 * KEPT; i++) {
+            publish(now, "/config/orders/a");
+        }
+        ZNode trail = now.tree().node(AuditTrail.PATH);
+        assertThat(trail.childCount()).isEqualTo(KEPT + 2 + 1);
+        assertThat(targets(now))
+                .containsExactly(
+                        "config:orders/a",
+                        "config:orders/a",
+                        "config:orders/a",
+                        "config:orders/a",
+                        "user cid",
+                        "user ben");
+    }
+}

@@ -1,0 +1,163 @@
+package io.latchkey.server.config;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.latchkey.server.config.ValidatedWrite.OlderYaml;
+import io.latchkey.server.config.ValidationIssue.SyntaxFault;
+import io.vertx.core.json.JsonObject;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class SchemaValidatorTest {
+    private static final JsonObject SCHEMA = new JsonObject("""
+            {"type": "object", "required": ["pool"], "additionalProperties": false,
+             "properties": {
+               "pool": {"$ref": "#/$defs/pool"},
+               "hosts": {"type": "array", "items": {"type": "string", "pattern": "^[a-z.]+$"}}},
+             "$defs": {"pool": {"type": "object", "properties": {"max": {"type": "integer", "minimum": 1}}}}}
+            """);
+
+    private static @Nullable SyntaxFault fault(ValueFormat format, String text) {
+        return new SchemaValidator().fault(SCHEMA, format, text.getBytes(UTF_8));
+    }
+
+    private static void wrong(ValueFormat format, String text, String path, String why) {
+        SyntaxFault fault = fault(format, text);
+        assertThat(fault).as(text).isNotNull();
+        assertThat(fault.path()).isEqualTo(path);
+        assertThat(fault.why()).contains(why);
+    }
+
+    @Test
+    void one_schema_fits_all_formats() {
+        assertThat(fault(ValueFormat.JSON, "{\"pool\": {\"max\": 3}, \"hosts\": [\"a.b\"]}"))
+                .isNull();
+        assertThat(fault(ValueFormat.YAML, "pool: {max: 3}\nhosts: [a.b]")).isNull();
+        assertThat(fault(ValueFormat.TOML, "hosts = ['a.b']\n[pool]\nmax = 3")).isNull();
+        wrong(ValueFormat.JSON, "{\"pool\": {\"max\": 0}}", "pool/max", "less than 1");
+        wrong(ValueFormat.YAML, "pool: {max: many}", "pool/max", "Expected integer");
+        wrong(ValueFormat.YAML, "pool: {max: 3}\n---\npool: {max: 0}", "pool/max", "less than 1");
+        wrong(ValueFormat.TOML, "hosts = ['A']\n[pool]\nmax = 3", "hosts/0", "pattern");
+        wrong(ValueFormat.JSON, "{}", "", "pool");
+        wrong(ValueFormat.JSON, "{\"pool\": {}, \"pol\": 1}", "pol", "additional");
+        wrong(ValueFormat.JSON, "null", "", "Expected object");
+    }
+
+    @Test
+    void a_document_has_what_it_merges() {
+        String merged = "pool:\n  <<: {max: 3}\n  <<: [{min: 2}, {max: 0}]";
+        assertThat(fault(ValueFormat.YAML, merged)).isNull();
+        wrong(ValueFormat.YAML, "pool:\n  <<: {max: 0}", "pool/max", "less than 1");
+    }
+
+    @Test
+    void aliases_that_stand_for_very_many_values_are_refused() {
+        StringBuilder laughs = new StringBuilder("a0: &a0 [1, 1]\n");
+        for (int i = 1; i < 24; i++) {
+            laughs.append("a%d: &a%d [*a%d, *a%d]\n".formatted(i, i, i - 1, i - 1));
+        }
+        wrong(ValueFormat.YAML, laughs.toString(), "", "more than 200000 values");
+    }
+
+    @Test
+    void schemas_that_could_not_be_used_are_found_before() {
+        assertThat(JsonSchemaLinter.problem(SCHEMA)).isNull();
+        assertThat(JsonSchemaLinter.problem(
+                        new JsonObject("{\"properties\": {\"type\": {\"const\": {\"type\": \"x\"}}}}")))
+                .isNull();
+        assertThat(JsonSchemaLinter.problem(new JsonObject("{\"items\": {\"type\": \"strng\"}}")))
+                .contains("strng");
+        assertThat(JsonSchemaLinter.problem(new JsonObject("{\"anyOf\": [{\"pattern\": \"(\"}]}")))
+                .contains("invalid pattern");
+        assertThat(JsonSchemaLinter.problem(new JsonObject("{\"$ref\": \"http://localhost:1/a.json\"}")))
+                .contains("external reference");
+    }
+
+    @Test
+    void references_may_lead_to_parts_by_their_id() {
+        assertThat(JsonSchemaLinter.problem(new JsonObject("""
+                {"$id": "https://shop.example/app", "$ref": "pool",
+                 "$defs": {"pool": {"$id": "https://shop.example/pool", "type": "object"}}}"""))).isNull();
+        assertThat(JsonSchemaLinter.problem(new JsonObject("{\"$defs\": {\"a\": {\"$dynamicRef\": \"#a\"}}}")))
+                .contains("$dynamicRef");
+    }
+
+    private static boolean fits(String schema, ValueFormat format, String text) {
+        return new SchemaValidator().fault(new JsonObject(schema), format, text.getBytes(UTF_8)) == null;
+    }
+
+    @Test
+    void draft_4_has_limits_of_its_own() {
+        String below = "{\"$schema\": \"http://json-schema.org/draft-04/schema#\","
+                + " \"items\": {\"maximum\": 3, \"exclusiveMaximum\": %s}}";
+        assertThat(fits(below.formatted("true"), ValueFormat.JSON, "[2]")).isTrue();
+        assertThat(fits(below.formatted("true"), ValueFormat.JSON, "[3]")).isFalse();
+        assertThat(fits(below.formatted("false"), ValueFormat.JSON, "[3]")).isTrue();
+    }
+
+    /** What Spring makes of them counts, and people hear that others read something else. */
+    @ParameterizedTest
+    @CsvSource({
+        "NO, boolean, false",
+        "yes, boolean, true",
+        "0123, integer, 83",
+        "'22:30', integer, 1350",
+        "1_000, integer, 1000",
+        "3.10, number, 3.1",
+        "0x1F, integer, 31",
+        "0b101, integer, 5",
+        "1e3, number, 1000.0",
+        ".5, number, 0.5",
+        "'1:30.5', number, 90.5",
+        "0123456701234567012345, integer, 1505851632739161317",
+        "0, integer,",
+        "089, string,",
+        "nO, string,",
+        "'\"NO\"', string,",
+        "'\"3.10\"', string,",
+        "12, integer,",
+        "-7, integer,",
+        "1.5, number,",
+        "true, boolean,",
+        "10.0.0.1, string,",
+    })
+    void yaml_is_what_its_readers_make_of_it(String value, String type, @Nullable String elsewhere) {
+        String schema = "{\"properties\": {\"it\": {\"type\": \"" + type + "\"}}}";
+        String text = "# what it is\nit: " + value;
+        assertThat(fits(schema, ValueFormat.YAML, text)).isTrue();
+        SyntaxFault difference =
+                OlderYaml.differences(text).stream().findFirst().orElse(null);
+        if (elsewhere == null) {
+            assertThat(difference).isNull();
+        } else {
+            assertThat(difference).isNotNull();
+            assertThat(difference.place()).isEqualTo("line 2, column 5");
+            assertThat(difference.why()).contains("'" + value + "' without quotes is " + elsewhere + " for Spring");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"server:\n  port:\u00a08080", "server:\n  port\uff1a8080"})
+    void a_key_without_a_real_colon_and_space_is_told(String text) {
+        SyntaxFault fault = OlderYaml.differences(text).get(0);
+        assertThat(fault.line()).isEqualTo(2);
+        assertThat(fault.why()).contains("is one text", "write port: 8080");
+        assertThat(OlderYaml.differences("greeting: 时间\uff1a八点\nurl: 'port\uff1a8080'"))
+                .isEmpty();
+    }
+
+    @Test
+    void every_ambiguous_value_of_a_file_is_reported() {
+        assertThat(OlderYaml.differences("version: 1.10\nname: shop\ncountry: NO\n---\ncodes: [020, 7, '030']"))
+                .extracting(SyntaxFault::line)
+                .containsExactly(1, 3, 5);
+        assertThat(OlderYaml.differences("- NO\n".repeat(5_000)))
+                .hasSize(1_001)
+                .last()
+                .satisfies(last -> assertThat(last.why()).contains("not listed"));
+    }
+}

@@ -1,0 +1,69 @@
+package io.latchkey.server.delivery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.latchkey.server.delivery.DeliveryAck.Presence;
+import io.latchkey.server.delivery.DeliveryTable.Known;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** Servers tell each other who follows keys; two of them here, without a network. */
+class DeliveryGossipTest {
+    private static final int LINK = 1;
+
+    private final DeliveryTable first = new DeliveryTable(() -> 1);
+    private final DeliveryTable second = new DeliveryTable(() -> 2);
+    private final DeliveryGossip ofFirst = new DeliveryGossip(first);
+    private final DeliveryGossip ofSecond = new DeliveryGossip(second);
+
+    private static ConfigSubscriber client(long id) {
+        return new ConfigSubscriber(id, 1, "shop", "", "app", "app-" + id, "127.0.0.1", Map.of("zone", "a"));
+    }
+
+    private void tell() {
+        ofFirst.since(2, LINK).forEach(piece -> ofSecond.heardNews(1, piece));
+    }
+
+    private static DeliveryAck only(DeliveryTable table) {
+        List<Known> known = table.of("shop");
+        assertThat(known).hasSize(1);
+        return known.get(0).receipt();
+    }
+
+    @Test
+    void the_other_server_knows_what_each_client_has_taken() {
+        ConfigSubscriber client = client(7);
+        first.joined(client, 1);
+        tell();
+        assertThat(only(second).zxid()).isZero();
+        first.taken(client, 5, 100, List.of(new DeliveryAck.Refusal("a", 2, "no number")));
+        tell();
+        assertThat(only(second)).isEqualTo(only(first));
+        assertThat(ofFirst.since(2, LINK)).as("nothing is told twice").isEmpty();
+        assertThat(ofFirst.since(2, LINK + 1))
+                .as("but all of it on another link")
+                .hasSize(2);
+    }
+
+    @Test
+    void clients_of_a_lost_server_are_lost_until_they_come_back_somewhere() {
+        first.joined(client(7), 1);
+        tell();
+        ofSecond.lostPeer(1);
+        assertThat(only(second).presence()).isEqualTo(Presence.LOST);
+        second.joined(client(7), 2);
+        assertThat(only(second).presence()).isEqualTo(Presence.CONNECTED);
+    }
+
+    /** As those of earlier versions are; the link's other listeners must hear of its end. */
+    @Test
+    void a_server_that_has_told_nothing_can_be_lost() {
+        ofSecond.lostPeer(1);
+        ofSecond.heardNews(
+                1,
+                DeliveryGossip.DeliveryPiece.receipt(client(7).id(), new DeliveryAck(Presence.LOST, 1, 1, 1, List.of()))
+                        .getBytes());
+        assertThat(second.of("shop")).isEmpty();
+    }
+}

@@ -1,0 +1,86 @@
+package io.latchkey.server.delivery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.latchkey.protocol.ErrorCode;
+import io.latchkey.server.config.ConfigKey;
+import io.latchkey.server.config.ConfigTree;
+import io.latchkey.server.config.ConfigWriteException;
+import io.latchkey.server.config.HistoryLimits;
+import io.latchkey.server.config.RevisionRule;
+import io.latchkey.zab.tree.Acl;
+import io.latchkey.zab.tree.CreateMode;
+import io.latchkey.zab.tree.Leader;
+import io.latchkey.zab.tree.Request;
+import io.latchkey.zab.tree.Submission;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** Gray releases that a server of an earlier release has begun: it noted no versions. */
+class LegacyGrayReleasesTest {
+    private static final ConfigKey KEY = new ConfigKey("shop", "pool");
+
+    private final Leader leader = new Leader(new RevisionRule(HistoryLimits.DEFAULT));
+
+    private static byte[] bytes(String text) {
+        return text.getBytes(StandardCharsets.UTF_8);
+    }
+
+    private void submit(Request request) {
+        assertThat(leader.submit(Submission.ofServer(request)).error()).isEqualTo(ErrorCode.OK);
+    }
+
+    private void publish(String value) {
+        submit(
+                leader.tree().node(KEY.path()) == null
+                        ? new Request.Create(KEY.path(), bytes(value), Acl.OPEN, CreateMode.PERSISTENT)
+                        : new Request.SetData(KEY.path(), bytes(value), Request.ANY_VERSION));
+    }
+
+    private void promote(boolean force) {
+        GrayWrite write = new GrayWrite.Promote("shop", 1, false, new GrayWrite.Seen(Map.of(), force), key -> {});
+        submit(new Request.Multi(write.plan(new ConfigTree(leader.tree())).requests()));
+    }
+
+    /** As commit be7ce10e has stored it. */
+    private void begin() {
+        submit(new Request.Create("/config/shop", null, Acl.OPEN, CreateMode.PERSISTENT));
+        publish("20");
+        for (Map.Entry<String, String> node : List.of(
+                Map.entry("/latchkey/gray", ""),
+                Map.entry("/latchkey/gray/shop", "1"),
+                Map.entry(
+                        "/latchkey/gray/shop/1",
+                        "{\"labels\":{},\"addresses\":[],\"percent\":10,\"v\":1,\"priority\":0,\"author\":\"ann\","
+                                + "\"comment\":\"\",\"approved\":false}"),
+                Map.entry("/latchkey/gray/shop/1/0", "{\"key\":\"pool\",\"base\":-1}\n50"))) {
+            submit(new Request.Create(node.getKey(), bytes(node.getValue()), Acl.OPEN, CreateMode.PERSISTENT));
+        }
+    }
+
+    private String live() {
+        return new String(new ConfigTree(leader.tree()).get(KEY).value(), StandardCharsets.UTF_8);
+    }
+
+    @Test
+    void they_are_published_as_before() {
+        begin();
+        promote(false);
+        assertThat(live()).isEqualTo("50");
+    }
+
+    @Test
+    void what_was_published_since_is_replaced_by_force_alone() {
+        begin();
+        publish("5");
+        assertThatThrownBy(() -> promote(false))
+                .isInstanceOf(ConfigWriteException.class)
+                .hasMessageContaining("'pool' (now version 2)");
+        assertThat(live()).isEqualTo("5");
+        promote(true);
+        assertThat(live()).isEqualTo("50");
+    }
+}

@@ -1,0 +1,113 @@
+package io.latchkey.server.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.latchkey.server.security.account.CredentialReaper;
+import io.latchkey.server.security.account.TokenLifetimePolicy;
+import io.latchkey.server.settings.Setting;
+import io.latchkey.server.settings.Settings;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.LongSupplier;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestInstance.Lifecycle;
+
+/** A server with users, of whom one is an administrator. */
+@TestInstance(Lifecycle.PER_CLASS)
+abstract class AuthenticatedServerTestBase {
+    static final String USERS = "/api/v1/access/users/";
+    static final String KEY = "the key on the server's machine";
+    static final String PASSWORD = "correct horse";
+    static final int IDLE_MS = 3_600_000;
+
+    HttpTestServer server;
+    String admin;
+
+    /** Beside those that all tests need. */
+    Map<Setting<?>, String> settings() throws Exception {
+        return Map.of();
+    }
+
+    @BeforeAll
+    void start() throws Exception {
+        Map<Setting<?>, String> all = new HashMap<>(settings());
+        all.put(Settings.HTTP_ADMIN_KEY, KEY);
+        all.put(Settings.HTTP_SIGN_IN_IDLE_MS, Integer.toString(IDLE_MS));
+        all.put(Settings.HTTP_PROXIES, "127.0.0.1");
+        server = new HttpTestServer(all);
+        server.publish("orders", "pool.max", "17");
+        server.publish("orders", "db/url", "secret-url");
+        server.publish("billing", "rate", "billing-rate");
+        admin = basic("ann", PASSWORD);
+        assertThat(put(USERS + "ann", user("admin"), "Bearer wrong").statusCode())
+                .isEqualTo(401);
+        assertThat(server.get("/api/v1/namespaces").statusCode())
+                .as("nothing was stored")
+                .isEqualTo(200);
+        HttpResponse<String> made = put(USERS + "ann", user("admin"), "Bearer " + KEY);
+        assertThat(made.statusCode()).as(made.body()).isEqualTo(200);
+    }
+
+    @AfterAll
+    void stop() {
+        server.close();
+    }
+
+    /** Ends tokens and browsers' sign-ins whose time is over, when told to and by the test's clocks. */
+    static Runnable overdue(HttpTestClient server, long idleMs, LongSupplier wallMs, LongSupplier nanos) {
+        CredentialReaper.Limits limits = new CredentialReaper.Limits(idleMs, TokenLifetimePolicy.USUAL.unseenDays());
+        return server.onLoop((view, loop) -> new CredentialReaper(view, limits, wallMs, nanos)::look);
+    }
+
+    static String basic(String name, String password) {
+        return "Basic " + Base64.getEncoder().encodeToString((name + ":" + password).getBytes(StandardCharsets.UTF_8));
+    }
+
+    static JsonObject user(String... roles) {
+        return new JsonObject().put("password", PASSWORD).put("roles", new JsonArray(List.of(roles)));
+    }
+
+    /** Where the methods below ask. */
+    HttpTestClient door() {
+        return server;
+    }
+
+    HttpResponse<String> call(HttpMethod method, String path, String body, String... headers) {
+        HttpRequest.Builder request = door().request(path)
+                .header("Content-Type", "application/json")
+                .method(method.name(), BodyPublishers.ofString(body));
+        return door().send(headers.length == 0 ? request : request.headers(headers));
+    }
+
+    HttpResponse<String> put(String path, JsonObject body, String who) {
+        return call(HttpMethod.PUT, path, body.encode(), "Authorization", who);
+    }
+
+    HttpResponse<String> get(String path, String who) {
+        return call(HttpMethod.GET, path, "", "Authorization", who);
+    }
+
+    HttpResponse<String> post(String path, JsonObject body, String who) {
+        return call(HttpMethod.POST, path, body.encode(), "Authorization", who);
+    }
+
+    /** Makes a user of a role with these rules, and gives what he signs in with. */
+    String somebody(String name, String... rules) {
+        JsonObject role = new JsonObject().put("rules", new JsonArray(List.of(rules)));
+        assertThat(put("/api/v1/access/roles/of-" + name, role, admin).statusCode())
+                .isEqualTo(200);
+        assertThat(put(USERS + name, user("of-" + name), admin).statusCode()).isEqualTo(200);
+        return basic(name, PASSWORD);
+    }
+}

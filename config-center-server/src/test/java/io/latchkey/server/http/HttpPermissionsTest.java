@@ -1,0 +1,154 @@
+package io.latchkey.server.http;
+
+import static io.latchkey.server.http.HttpTestServer.json;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.latchkey.server.security.authz.PermissionTable;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Everybody sends every request of the API, and gets what {@code docs/run/security.md} says. */
+@Tag("access-28")
+class HttpPermissionsTest extends AuthenticatedServerTestBase {
+    private static final String API = "/api/v1";
+    private static final String ADMIN_ROLE = "admin";
+    /** What the other team may not hear of. */
+    private static final List<String> OURS = List.of("pool.max", "orders/17", "secret-url");
+
+    private static final Map<String, String> QUERIES = Map.of(
+            "/elections/campaign", "?election=orders/17",
+            "/elections/resign", "?election=orders/17",
+            "/namespaces/{namespace}/value", "?key=pool.max",
+            "/namespaces/{namespace}/history", "?key=pool.max",
+            "/namespaces/{namespace}/rollback", "?key=pool.max",
+            "/locks/acquire", "?lock=orders/17",
+            "/locks/release", "?lock=orders/17",
+            "/access/explain", "?verb=read&target=billing",
+            "PUT /tree", "?path=/app/x",
+            "DELETE /tree", "?path=/app/x");
+
+    private static final Map<String, JsonObject> BODIES = Map.of(
+            "POST /locks/forced-releases",
+            new JsonObject()
+                    .put("path", "/locks/orders/17")
+                    .put("entry", "x")
+                    .put("token", "1")
+                    .put("reason", "to see"),
+            "POST /memory/free",
+            new JsonObject().put("namespace", "orders").put("dryRun", true),
+            "POST /tree/copy",
+            new JsonObject().put("from", "/app/x").put("to", "/app/y"));
+
+    /** @param rules by which he may do what he may do */
+    private record Person(String name, String authorization, List<String> rules) {}
+
+    /** What came back: the body of an answer that never ends is left out. */
+    private record Answer(int status, String body) {}
+
+    @Test
+    void each_request_takes_what_the_manual_says() throws Exception {
+        server.clientPort(); // some figures are those of its clients
+        TreeSet<String> described = new TreeSet<>();
+        List<Person> strangers = List.of(
+                new Person("nobody", "", List.of()), new Person("who was revoked", "Bearer " + revoked(), List.of()));
+        Person viewer = person("viewer", "read config:", "read lock:", "read path:/", "read server");
+        Person other = person("other", "read billing/", "write billing/", "administer billing/", "lock billing/");
+        for (PermissionTable.Line line : PermissionTable.read()) {
+            Person right = line.rule().equals(ADMIN_ROLE)
+                    ? new Person("an administrator", admin, List.of(ADMIN_ROLE))
+                    : person("right", line.rule().isEmpty() ? "read path:/none" : line.rule());
+            boolean forViewers = line.rule().isEmpty() || viewer.rules().contains(reading(line.rule()));
+            for (String request : line.byHttp()) {
+                described.add(request);
+                for (Person stranger : strangers) {
+                    assertThat(send(request, stranger).status() == 401)
+                            .as("%s by %s", request, stranger.name())
+                            .isEqualTo(line.signedIn());
+                }
+                assertThat(send(request, right).status())
+                        .as("%s by who may %s", request, line.rule())
+                        .isNotIn(401, 403, 500);
+                assertThat(send(request, viewer).status() != 403)
+                        .as("%s by a viewer", request)
+                        .isEqualTo(forViewers);
+                Answer others = send(request, other);
+                if (line.signedIn() && others.status() == 200) {
+                    assertThat(others.body()).as("%s by another team", request).doesNotContain(OURS);
+                }
+            }
+        }
+        TreeSet<String> served = new TreeSet<>();
+        ApiOperations.ALL.forEach(
+                one -> served.add(one.method() + " " + one.template().replaceFirst("^" + API, "")));
+        assertThat(described).isEqualTo(served);
+    }
+
+    /** The rule of a viewer that covers this one. */
+    private static String reading(String rule) {
+        return rule.startsWith("read orders/") ? "read config:" : rule;
+    }
+
+    private String revoked() {
+        JsonObject made = json(post(API + "/access/tokens", wish("gone", "viewer"), admin));
+        assertThat(call(HttpMethod.DELETE, API + "/access/tokens/" + made.getString("id"), "", "Authorization", admin)
+                        .statusCode())
+                .isEqualTo(204);
+        return made.getString("token");
+    }
+
+    private static JsonObject wish(String name, String role) {
+        return new JsonObject().put("name", name).put("roles", new JsonArray(List.of(role)));
+    }
+
+    private Person person(String name, String... rules) {
+        JsonObject role = new JsonObject().put("rules", new JsonArray(List.of(rules)));
+        assertThat(put(API + "/access/roles/of-" + name, role, admin).statusCode())
+                .as("%s", (Object) rules)
+                .isEqualTo(200);
+        String token = json(post(API + "/access/tokens", wish(name, "of-" + name), admin))
+                .getString("token");
+        return new Person(name, "Bearer " + token, List.of(rules));
+    }
+
+    private Answer send(String request, Person who) throws IOException, InterruptedException {
+        String method = request.substring(0, request.indexOf(' '));
+        String template = request.substring(request.indexOf(' ') + 1);
+        String path = template.replace("{namespace}", "orders")
+                .replace("{key}", "pool.max")
+                .replace("{lock}", "orders/17")
+                .replace("{election}", "orders/17")
+                .replace("{serverId}", "9")
+                .replace("{command}", "ruok")
+                .replaceAll("\\{\\w+}", "unknown");
+        boolean api = ApiOperations.ALL.stream().anyMatch(one -> one.template().equals(API + template));
+        HttpRequest.Builder builder = server.request(
+                        (api ? API : "") + path + QUERIES.getOrDefault(request, QUERIES.getOrDefault(template, "")))
+                .headers("Content-Type", "application/json", "Latchkey-Author", "ann")
+                .method(
+                        method,
+                        BodyPublishers.ofString(
+                                BODIES.getOrDefault(request, new JsonObject()).encode()));
+        if (!who.authorization().isEmpty()) {
+            builder.header("Authorization", who.authorization());
+        }
+        HttpResponse<InputStream> response = server.client().send(builder.build(), BodyHandlers.ofInputStream());
+        try (InputStream body = response.body()) {
+            boolean endless = template.endsWith("/events") && response.statusCode() == 200;
+            return new Answer(
+                    response.statusCode(), endless ? "" : new String(body.readAllBytes(), StandardCharsets.UTF_8));
+        }
+    }
+}

@@ -1,0 +1,182 @@
+package io.latchkey.server.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.latchkey.server.replica.LocalTreeView;
+import io.latchkey.zab.runtime.ZabServer;
+import io.latchkey.zab.runtime.ZabServer.Batch;
+import io.latchkey.zab.runtime.ZabServer.Committed;
+import io.latchkey.zab.runtime.ZabServer.ReplyTo;
+import io.latchkey.zab.runtime.ZabServer.Subscriber;
+import io.latchkey.zab.tree.DataTree;
+import io.latchkey.zab.tree.Request;
+import io.latchkey.zab.tree.Result;
+import io.latchkey.zab.tree.Submission;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
+
+/** Speaks HTTP to a server of this process, and sees its tree. */
+abstract class HttpTestClient implements AutoCloseable {
+    static final HttpResponse.BodyHandler<String> TEXT = BodyHandlers.ofString();
+    static final Duration PATIENCE = Duration.ofMinutes(5);
+
+    private HttpClient client = HttpClient.newHttpClient();
+
+    abstract int port();
+
+    abstract ZabServer engine();
+
+    abstract Vertx vertx();
+
+    @Override
+    public abstract void close();
+
+    /** Where Java's client would ask for HTTP/2 by itself. */
+    void byHttp1() {
+        client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    }
+
+    HttpClient client() {
+        return client;
+    }
+
+    URI uri(String path) {
+        return URI.create("http://127.0.0.1:" + port() + path);
+    }
+
+    HttpRequest.Builder request(String path) {
+        return HttpRequest.newBuilder(uri(path)).timeout(PATIENCE);
+    }
+
+    HttpResponse<String> send(HttpRequest.Builder request) {
+        return send(client, request);
+    }
+
+    HttpResponse<String> send(HttpClient by, HttpRequest.Builder request) {
+        try {
+            return by.send(request.build(), TEXT);
+        } catch (IOException | InterruptedException e) {
+            throw new AssertionError("no answer", e);
+        }
+    }
+
+    HttpResponse<String> get(String path) {
+        return send(request(path).GET());
+    }
+
+    /** @param headers names and values in turn */
+    HttpResponse<String> put(String path, String body, String... headers) {
+        HttpRequest.Builder request = request(path).PUT(BodyPublishers.ofString(body));
+        return send(headers.length == 0 ? request : request.headers(headers));
+    }
+
+    HttpResponse<String> delete(String path, String... headers) {
+        HttpRequest.Builder request = request(path).DELETE();
+        return send(headers.length == 0 ? request : request.headers(headers));
+    }
+
+    HttpResponse<String> post(String path, JsonObject body, String... headers) {
+        HttpRequest.Builder request =
+                request(path).header("Content-Type", "application/json").POST(BodyPublishers.ofString(body.encode()));
+        return send(headers.length == 0 ? request : request.headers(headers));
+    }
+
+    static JsonObject json(HttpResponse<String> response) {
+        return new JsonObject(response.body());
+    }
+
+    /** Publishes and gives the new version. */
+    int publish(String namespace, String key, String value) {
+        HttpResponse<String> response = put("/api/v1/namespaces/" + namespace + "/keys/" + key, value);
+        assertThat(response.statusCode()).as(response.body()).isIn(200, 201);
+        return json(response).getInteger("version");
+    }
+
+    void namespace(String name) {
+        assertThat(put("/api/v1/namespaces/" + name, "").statusCode()).isIn(200, 201);
+    }
+
+    /** As a plain client of the tree does it: without a note, and not through the API. */
+    Result submit(Submission submission) {
+        CompletableFuture<Committed> committed = new CompletableFuture<>();
+        Subscriber ear = new Subscriber() {
+            @Override
+            public void onBatch(Batch batch) {
+                for (Committed one : batch.committed()) {
+                    ReplyTo pending = one.replyTo();
+                    if (pending != null && pending.owner() == this) {
+                        committed.complete(one);
+                    }
+                }
+            }
+        };
+        engine().subscribe(ear);
+        assertThat(engine().submit(submission, new ReplyTo(ear, "test"))).isTrue();
+        Result result = committed
+                .orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS)
+                .join()
+                .result();
+        engine().unsubscribe(ear);
+        return result;
+    }
+
+    Result submit(Request request) {
+        return submit(Submission.ofServer(request));
+    }
+
+    DataTree tree() {
+        CompletableFuture<DataTree> tree = new CompletableFuture<>();
+        Subscriber ear = batch -> tree.complete(batch.tree());
+        engine().subscribe(ear);
+        DataTree now = tree.orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS).join();
+        engine().unsubscribe(ear);
+        return now;
+    }
+
+    /**
+     * What a server does now and then, done each time that the result is run.
+     *
+     * @param part makes it, for an event loop and its view
+     */
+    Runnable onLoop(BiFunction<LocalTreeView, Context, Supplier<Future<?>>> part) {
+        Context loop = vertx().getOrCreateContext();
+        LocalTreeView view = LocalTreeView.attach(loop, engine());
+        join(view.started());
+        Supplier<Future<?>> step = part.apply(view, loop);
+        return () -> run(loop, step);
+    }
+
+    static void run(Context loop, Supplier<Future<?>> step) {
+        Promise<Object> done = Promise.promise();
+        loop.runOnContext(ignored -> step.get().<Object>map("done").onComplete(done));
+        join(done.future());
+    }
+
+    static <T> T join(Future<T> future) {
+        return future.toCompletionStage().toCompletableFuture().join();
+    }
+
+    static HttpRequest.BodyPublisher body(String text) {
+        return BodyPublishers.ofString(text);
+    }
+
+    static byte[] bytes(String text) {
+        return text.getBytes(StandardCharsets.UTF_8);
+    }
+}

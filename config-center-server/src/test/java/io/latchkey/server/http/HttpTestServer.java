@@ -1,0 +1,74 @@
+package io.latchkey.server.http;
+
+import io.latchkey.server.EmbeddedNodes;
+import io.latchkey.server.settings.Setting;
+import io.latchkey.server.settings.Settings;
+import io.latchkey.zab.runtime.ZabServer;
+import io.vertx.core.Vertx;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+
+/** A whole server of one, without a disk; and a client for its HTTP API. */
+final class HttpTestServer extends HttpTestClient {
+    private final EmbeddedNodes nodes;
+    private final int id;
+
+    HttpTestServer() {
+        this(Map.of());
+    }
+
+    /** @param more settings beside ports */
+    HttpTestServer(Map<Setting<?>, String> more) {
+        this(EmbeddedNodes.alone(), 1);
+        Map<Setting<?>, String> settings = new HashMap<>(Map.of(Settings.ENGINE_EVENT_LOOPS, "2"));
+        settings.putAll(more);
+        try {
+            nodes.start(id, settings);
+        } catch (Exception e) {
+            throw new AssertionError("the server does not start", e);
+        }
+    }
+
+    /** One of several, which stop together. */
+    HttpTestServer(EmbeddedNodes nodes, int id) {
+        this.nodes = nodes;
+        this.id = id;
+    }
+
+    @Override
+    int port() {
+        return nodes.node(id).httpPort();
+    }
+
+    int clientPort() {
+        return nodes.node(id).clientPort();
+    }
+
+    int tlsPort() {
+        return nodes.node(id).clientTlsPort();
+    }
+
+    int nacosPort() {
+        return nodes.node(id).nacosPort();
+    }
+
+    @Override
+    ZabServer engine() {
+        return Objects.requireNonNull(nodes.node(id).engine());
+    }
+
+    @Override
+    Vertx vertx() {
+        return nodes.vertx(id);
+    }
+
+    @Override
+    public void close() {
+        try {
+            nodes.close();
+        } catch (Exception e) {
+            throw new AssertionError("the server does not stop", e);
+        }
+    }
+}

@@ -1,0 +1,120 @@
+package io.latchkey.server.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.latchkey.client.internal.session.SslContextFactory;
+import io.latchkey.server.security.tls.ServerTls;
+import io.latchkey.server.security.tls.TestCertificate;
+import io.latchkey.server.settings.Setting;
+import io.latchkey.server.settings.Settings;
+import io.vertx.core.http.ClientAuth;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.io.InputStream;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** HTTP API and metrics by TLS. */
+class HttpsTest {
+    private static final String PASSWORD = "correct horse";
+    private static final String ADMIN =
+            "Basic " + Base64.getEncoder().encodeToString(("ann:" + PASSWORD).getBytes(StandardCharsets.UTF_8));
+
+    /** So that somebody should replace the server's certificate soon. */
+    private static final int DAYS = 29;
+
+    @TempDir
+    private Path dir;
+
+    /** What browsers need for more than six streams: HTTP/2, which they speak by TLS alone. */
+    @Test
+    @Tag("access-38")
+    void http_speaks_its_second_version_by_tls() throws Exception {
+        TestCertificate certificate = TestCertificate.make(dir, "server", "ip:127.0.0.1,dns:localhost", DAYS);
+        TestCertificate robots = TestCertificate.make(dir, "robot", "dns:robot"); // a client, its own authority
+        Map<Setting<?>, String> settings = new HashMap<>(certificate.forHttp());
+        settings.put(Settings.HTTP_TLS_AUTHORITY.file(), robots.certificate().toString());
+        settings.put(Settings.HTTP_STRICT_SECONDS, "0");
+        try (HttpTestServer secure = new HttpTestServer(settings)) {
+            HttpClient client = HttpClient.newBuilder()
+                    .sslContext(SslContextFactory.trusting(certificate.certificate(), robots.inPem()))
+                    .build();
+            HttpRequest open = HttpRequest.newBuilder(
+                            URI.create("https://127.0.0.1:" + secure.port() + "/api/v1/namespaces/orders/events"))
+                    .build();
+            HttpResponse<InputStream> stream = client.send(open, BodyHandlers.ofInputStream());
+            assertThat(stream.version()).isEqualTo(HttpClient.Version.HTTP_2);
+            assertThat(stream.statusCode()).isEqualTo(200);
+            assertThat(stream.headers().firstValue("Strict-Transport-Security")).hasValue("max-age=0");
+            stream.body().close();
+            Instant ends = ServerTls.load(new ServerTls.Config(certificate.inPem(), null, ClientAuth.NONE))
+                    .expires();
+            assertThat(ends)
+                    .isBetween(
+                            Instant.now().plus(DAYS - 1, ChronoUnit.DAYS),
+                            Instant.now().plus(DAYS, ChronoUnit.DAYS));
+            assertThat(answer(client, secure, "/readyz?verbose"))
+                    .contains("the certificate in " + certificate.certificate() + " expires at " + ends
+                            + "; replace the file");
+            assertThat(answer(client, secure, "/metrics"))
+                    .containsPattern("latchkey_http_certificate_expiry_seconds " + ends.getEpochSecond() + "(\\.0)?\n")
+                    .contains("latchkey_certificate_expiry_seconds{port=\"http\"} " + ends.getEpochSecond() + "\n");
+            String users = "https://127.0.0.1:" + secure.port() + "/api/v1/access/";
+            JsonObject robot = new JsonObject().put("roles", new JsonArray(List.of("admin")));
+            String administrator = robot.copy().put("password", PASSWORD).encode();
+            for (String user : List.of("ann", "robot")) {
+                HttpRequest make = HttpRequest.newBuilder(URI.create(users + "users/" + user))
+                        .header("Content-Type", "application/json")
+                        .header("Authorization", ADMIN)
+                        .PUT(BodyPublishers.ofString(user.equals("ann") ? administrator : robot.encode()))
+                        .build();
+                assertThat(client.send(make, BodyHandlers.ofString()).statusCode())
+                        .isEqualTo(200);
+            }
+            HttpRequest me = HttpRequest.newBuilder(URI.create(users + "me")).build();
+            assertThat(client.send(me, BodyHandlers.ofString()).body()).contains("\"robot\"");
+            HttpRequest approve = HttpRequest.newBuilder(URI.create(users.replace("access/", "namespaces/a/approvals")))
+                    .header("Content-Type", "application/json")
+                    .POST(BodyPublishers.ofString("{}"))
+                    .build();
+            assertThat(client.send(approve, BodyHandlers.ofString()).body())
+                    .as("whoever has its certificate would be two people")
+                    .contains("'robot' has no password, so it is a service account and cannot approve");
+            String ann = new JsonObject()
+                    .put("user", "ann")
+                    .put("password", PASSWORD)
+                    .encode();
+            HttpRequest signIn = HttpRequest.newBuilder(URI.create(users + "sign-in"))
+                    .header("Content-Type", "application/json")
+                    .POST(BodyPublishers.ofString(ann))
+                    .build();
+            assertThat(client.send(signIn, BodyHandlers.ofString()).headers().firstValue("Set-Cookie"))
+                    .hasValueSatisfying(cookie -> assertThat(cookie).contains("; Secure;"));
+            HttpClient stranger = HttpClient.newBuilder()
+                    .sslContext(SslContextFactory.trusting(certificate.certificate()))
+                    .build();
+            assertThat(stranger.send(me, BodyHandlers.ofString()).body()).contains("\"NOBODY\"");
+        }
+    }
+
+    private static String answer(HttpClient client, HttpTestServer secure, String path) throws Exception {
+        URI at = URI.create("https://127.0.0.1:" + secure.port() + path);
+        return client.send(HttpRequest.newBuilder(at).build(), BodyHandlers.ofString())
+                .body();
+    }
+}

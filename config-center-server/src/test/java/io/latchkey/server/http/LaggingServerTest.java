@@ -1,0 +1,74 @@
+package io.latchkey.server.http;
+
+import static io.latchkey.server.http.HttpTestServer.json;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.latchkey.server.common.MemoryBudget;
+import io.latchkey.server.membership.ClusterCapacity;
+import io.latchkey.server.membership.ClusterMembers;
+import io.latchkey.zab.core.QuorumConfig;
+import io.latchkey.zab.tree.Request;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.net.http.HttpResponse;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** A server that has not heard yet what the others have decided. */
+class LaggingServerTest {
+    private static final String USERS = "/api/v1/access/users";
+
+    @Test
+    void who_was_shut_out_elsewhere_administers_nothing_here() {
+        ScriptedEngine engine = new ScriptedEngine();
+        engine.serve();
+        try (StandaloneHttpServer server = new StandaloneHttpServer(StandaloneHttpServer.USUAL, engine)) {
+            String root = AuthenticatedServerTestBase.basic("root", AuthenticatedServerTestBase.PASSWORD);
+            assertThat(makeRoot(server).statusCode()).isEqualTo(200);
+            JsonObject wish = new JsonObject().put("name", "robot").put("roles", new JsonArray(List.of("admin")));
+            JsonObject token = json(server.post("/api/v1/access/tokens", wish, "Authorization", root));
+            String robot = "Bearer " + token.getString("token");
+            assertThat(status(server, USERS, robot)).isEqualTo(200);
+
+            engine.commitElsewhere(new Request.Multi(List.of(
+                    new Request.SetData("/latchkey/access", null, Request.ANY_VERSION),
+                    new Request.Delete("/latchkey/access/tokens/" + token.getString("id"), Request.ANY_VERSION))));
+            assertThat(status(server, "/api/v1/namespaces", robot))
+                    .as("it has not heard of it")
+                    .isEqualTo(200);
+            assertThat(server.delete(USERS + "/root", "Authorization", robot).statusCode())
+                    .isEqualTo(401);
+        }
+    }
+
+    /** An earlier server would show the hashes of passwords, and take changes from everybody. */
+    @Test
+    void no_user_is_made_before_all_servers_have_said_that_they_know_users() {
+        ClusterMembers both = new ClusterMembers(QuorumConfig.majorityOf(1, 2));
+        ClusterCapacity room = new ClusterCapacity(MemoryBudget.ofProcess());
+        try (StandaloneHttpServer server =
+                new StandaloneHttpServer(StandaloneHttpServer.USUAL, ScriptedEngine.serving(), both, room)) {
+            JsonObject older = new JsonObject().put("role", "FOLLOWING").put("serving", true);
+            for (int i = 0; i < 2; i++) {
+                HttpResponse<String> early = makeRoot(server);
+                assertThat(early.statusCode()).isEqualTo(409);
+                assertThat(json(early).getString("detail")).contains("start or upgrade server 2");
+                server.hears(2, older); // at first nothing was heard of it
+            }
+            server.hears(2, older.copy().put("users", true));
+            assertThat(makeRoot(server).statusCode()).isEqualTo(200);
+        }
+    }
+
+    private static HttpResponse<String> makeRoot(StandaloneHttpServer server) {
+        return server.put(
+                USERS + "/root",
+                AuthenticatedServerTestBase.user("admin").encode(),
+                "Content-Type",
+                "application/json");
+    }
+
+    private static int status(StandaloneHttpServer server, String path, String who) {
+        return server.send(server.request(path).header("Authorization", who)).statusCode();
+    }
+}

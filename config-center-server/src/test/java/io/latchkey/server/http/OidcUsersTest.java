@@ -1,0 +1,225 @@
+package io.latchkey.server.http;
+
+import static io.latchkey.server.http.HttpTestServer.json;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.latchkey.server.security.oidc.FakeOidcProvider;
+import io.latchkey.server.security.oidc.OidcConfig;
+import io.latchkey.server.settings.Setting;
+import io.latchkey.zab.tree.Request;
+import io.latchkey.zab.tree.ZNode;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.net.http.HttpResponse;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** People who sign in with the company's provider, some of whom are users here as well; the test is the browser. */
+class OidcUsersTest extends AuthenticatedServerTestBase {
+    private static final String TILL = "/api/v1/namespaces/till";
+
+    private static final long DAY_MS = TimeUnit.DAYS.toMillis(1);
+
+    private FakeOidcProvider there;
+
+    @Override
+    Map<Setting<?>, String> settings() throws Exception {
+        there = new FakeOidcProvider();
+        return there.settings("dev=editor");
+    }
+
+    @AfterAll
+    void close() {
+        there.close();
+    }
+
+    private static String cookies(HttpResponse<String> response) {
+        return response.headers().allValues("Set-Cookie").stream()
+                .map(cookie -> cookie.substring(0, cookie.indexOf(';')))
+                .collect(Collectors.joining("; "));
+    }
+
+    /** What a browser has after the sign-in of somebody with this user name at the provider. */
+    private String signIn(String subject, String name, Map<String, Object> more) {
+        HttpResponse<String> begun = server.get("/api/v1/access/provider");
+        String state = there.visit(begun.headers().firstValue("Location").orElseThrow())
+                .get("state");
+        there.identity.clear();
+        there.identity.putAll(Map.of("sub", subject, "preferred_username", name, "groups", List.of("dev")));
+        there.identity.putAll(more);
+        HttpResponse<String> back = server.send(
+                server.request(OidcConfig.CALLBACK + "?code=1&state=" + state).header("Cookie", cookies(begun)));
+        assertThat(back.statusCode()).as(back.body()).isEqualTo(200);
+        return cookies(back);
+    }
+
+    private String nameOf(String cookies) {
+        return json(server.send(server.request("/api/v1/access/me").header("Cookie", cookies)))
+                .getString("name");
+    }
+
+    private JsonObject user(String name, JsonObject change) {
+        HttpResponse<String> done = put(USERS + name, change, admin);
+        assertThat(done.statusCode()).as(done.body()).isEqualTo(200);
+        return json(done);
+    }
+
+    private static JsonObject sameAs(String name) {
+        return new JsonObject().put("samePersonAs", name);
+    }
+
+    private HttpResponse<String> draft(String cookies, String value) {
+        return server.put(TILL + "/drafts/limit", value, "Cookie", cookies, "Content-Type", "text/plain");
+    }
+
+    private HttpResponse<String> approve(String who) {
+        int version = json(get(TILL + "/drafts/limit", admin)).getInteger("version");
+        JsonObject seen = new JsonObject().put("key", "limit").put("version", version);
+        return post(TILL + "/approvals", new JsonObject().put("drafts", new JsonArray().add(seen)), who);
+    }
+
+    private HttpResponse<String> publish() {
+        return post(TILL + "/releases", new JsonObject().put("drafts", true), admin);
+    }
+
+    @Test
+    @Tag("access-59")
+    void nobody_approves_by_one_name_what_he_has_drafted_by_another() {
+        String ivy = somebody("ivy", "read till/", "write till/");
+        String joe = somebody("joe", "read till/", "write till/");
+        server.put(TILL + "/keys/limit", "100", "Authorization", admin);
+        put(TILL + "/settings", new JsonObject().put("review", true), admin);
+        String browser = signIn("17", "ivy@corp.example", Map.of());
+        String ivyThere = nameOf(browser);
+        assertThat(ivyThere).isEqualTo("ivy@corp.example");
+        assertThat(draft(browser, "999").statusCode()).isEqualTo(201);
+
+        HttpResponse<String> refused = approve(ivy);
+        assertThat(refused.statusCode()).isEqualTo(409);
+        assertThat(json(refused).getString("detail")).contains("(" + ivyThere + " is the same person as you");
+        assertThat(approve(joe).statusCode()).isEqualTo(200);
+
+        assertThat(user("joe", sameAs(ivyThere)).getJsonArray("samePerson")).containsExactly("ivy", ivyThere);
+        HttpResponse<String> late = publish();
+        assertThat(late.statusCode()).as("it has turned out since who joe is").isEqualTo(409);
+        user("joe", sameAs(null));
+        user("ann", sameAs("joe"));
+        HttpResponse<String> alone = put(USERS + "ann", sameAs("ann"), admin);
+        assertThat(alone.statusCode()).as("nobody parts from himself").isEqualTo(409);
+        assertThat(json(alone).getString("detail"))
+                .contains("ann and joe are your own accounts", "another administrator");
+        assertThat(put(USERS + "ann", sameAs(null), "Bearer " + KEY).statusCode())
+                .isEqualTo(200);
+        assertThat(get("/api/v1/access/audit?who=ann", admin).body())
+                .contains("\"target\":\"person joe\"", "as " + ivyThere);
+
+        assertThat(user(ivyThere, sameAs(ivyThere)).getJsonArray("samePerson")).isEmpty();
+        assertThat(draft(browser, "998").statusCode()).isEqualTo(200);
+        assertThat(approve(ivy).statusCode())
+                .as("another ivy, as an administrator says")
+                .isEqualTo(200);
+        JsonObject release = json(publish());
+        assertThat(release.getJsonArray("draftedBy")).containsExactly(ivyThere);
+        assertThat(release.getJsonArray("approvedBy")).containsExactly("ivy");
+        assertThat(put(USERS + "joe", sameAs("nobody-here"), admin).statusCode())
+                .isEqualTo(404);
+    }
+
+    @Test
+    @Tag("access-59")
+    void one_human_is_found_by_user_names_and_confirmed_addresses() {
+        for (String name : List.of("kay", "lee", "meg")) {
+            somebody(name);
+        }
+        Map<String, Object> kay = Map.of("email", "Kay@corp.example", "email_verified", true);
+        assertThat(nameOf(signIn("21", "u4711", kay))).isEqualTo("u4711");
+        assertThat(nameOf(signIn("22", "u4712", Map.of("email", "lee@corp.example"))))
+                .isEqualTo("u4712");
+        String meg = nameOf(signIn("23", "meg", Map.of()));
+        assertThat(meg).isEqualTo("meg@127.0.0.1");
+        assertThat(same("kay")).containsExactly("u4711");
+        assertThat(same("lee")).as("anybody may call himself so").isEmpty();
+        assertThat(same("meg")).containsExactly(meg);
+        signIn("21", "renamed", Map.of());
+        assertThat(same("kay")).as("who has got another name stays the same").containsExactly("u4711");
+    }
+
+    private List<Object> same(String name) {
+        return json(get("/api/v1/access/users", admin)).getJsonArray("users").stream()
+                .map(JsonObject.class::cast)
+                .filter(user -> user.getString("name").equals(name))
+                .flatMap(user -> user.getJsonArray("samePerson").stream())
+                .toList();
+    }
+
+    private JsonObject personalToken(String cookies) {
+        return json(server.post(
+                "/api/v1/access/tokens",
+                new JsonObject().put("name", "login").put("personal", true),
+                "Cookie",
+                cookies));
+    }
+
+    private int status(JsonObject token) {
+        return get("/api/v1/namespaces", "Bearer " + token.getString("token")).statusCode();
+    }
+
+    @Test
+    @Tag("access-64")
+    void whoever_is_signed_out_loses_what_he_has_by_all_his_names() {
+        somebody("ned", "read orders/");
+        String browser = signIn("31", "ned", Map.of());
+        JsonObject token = personalToken(browser);
+        assertThat(status(token)).isEqualTo(200);
+        JsonObject leaver = new JsonObject().put("disable", true);
+        JsonArray users = json(post(USERS + "ned/sign-out", leaver, admin)).getJsonArray("users");
+        assertThat(users).hasSize(2).allMatch(user -> ((JsonObject) user).getBoolean("disabled"));
+        assertThat(status(token)).isEqualTo(401);
+        assertThat(server.send(server.request("/api/v1/namespaces").header("Cookie", browser))
+                        .statusCode())
+                .isEqualTo(401);
+    }
+
+    /** The release before has not noted when people were here: for them the days begin with the upgrade. */
+    @Test
+    @Tag("access-57")
+    void a_personal_token_ends_when_the_provider_has_not_let_in_its_maker_for_days() {
+        JsonObject token = personalToken(signIn("41", "oda", Map.of()));
+        assertThat(token.getLong("expiresMs") - token.getLong("madeMs")).isBetween(7 * DAY_MS, 8 * DAY_MS);
+        String path = "/latchkey/access/accounts";
+        ZNode accounts = Objects.requireNonNull(server.tree().node(path));
+        for (String account : accounts.childNames()) {
+            JsonObject stored = new JsonObject(Buffer.buffer(
+                    Objects.requireNonNull(accounts.child(account)).data()));
+            if (stored.getString("user").equals("oda")) {
+                stored.remove("names");
+                stored.remove("seenDay");
+                server.submit(new Request.SetData(
+                        path + "/" + account, stored.toBuffer().getBytes(), Request.ANY_VERSION));
+            }
+        }
+        AtomicLong elapsedMs = new AtomicLong();
+        long beganMs = System.currentTimeMillis();
+        Runnable overdue = overdue(
+                server, 0, () -> beganMs + elapsedMs.get(), () -> TimeUnit.MILLISECONDS.toNanos(elapsedMs.get()));
+        overdue.run();
+        elapsedMs.set(7 * DAY_MS);
+        overdue.run();
+        assertThat(status(token)).isEqualTo(200);
+        elapsedMs.set(8 * DAY_MS);
+        overdue.run();
+        assertThat(status(token)).isEqualTo(401);
+        assertThat(call(HttpMethod.GET, "/api/v1/access/tokens", "", "Authorization", admin)
+                        .body())
+                .contains(token.getString("id"));
+    }
+}

@@ -1,0 +1,112 @@
+package io.latchkey.server.http;
+
+import static io.latchkey.server.http.HttpTestServer.json;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.latchkey.server.delivery.DeliveryTable;
+import io.latchkey.server.membership.ClusterMembers;
+import io.latchkey.server.zk.ClientAuthPolicy;
+import io.latchkey.server.zk.TestNode;
+import io.latchkey.server.zk.ZkServer;
+import io.latchkey.zab.core.QuorumConfig;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.json.JsonObject;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.ZooKeeper;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Who reads what, in a namespace whose people want to know it. */
+class ReadAuditorTest extends AuthenticatedServerTestBase {
+    /** A port whose notes are written when the test wants it, not once a minute. */
+    private StandaloneHttpServer door;
+
+    @BeforeAll
+    void open() {
+        door = new StandaloneHttpServer(StandaloneHttpServer.USUAL, server.engine());
+    }
+
+    @AfterAll
+    void close() {
+        door.close();
+    }
+
+    @Override
+    HttpTestClient door() {
+        return door == null ? server : door;
+    }
+
+    private List<String> reads(String who) {
+        door.writeNotes();
+        return json(get("/api/v1/access/audit?action=read&who=" + who, admin)).getJsonArray("records").stream()
+                .map(JsonObject.class::cast)
+                .map(record -> String.join(
+                        " ",
+                        record.getString("way"),
+                        record.getString("target") + record.getValue("keys", ""),
+                        record.getString("result")))
+                .toList();
+    }
+
+    @Test
+    @Tag("access-65")
+    void who_reads_a_marked_namespace_is_told_once_and_who_is_refused_too() throws Exception {
+        String settings = "/api/v1/namespaces/orders/settings";
+        put(settings, new JsonObject().put("auditReads", false), admin);
+        String rita = somebody("rita", "read orders/", "read billing/");
+        String sam = somebody("sam", "read billing/");
+        assertThat(get("/api/v1/namespaces/orders/keys/pool.max", rita).body()).contains("17");
+        assertThat(reads("rita")).as("nobody has asked for it").isEmpty();
+
+        assertThat(put(settings, new JsonObject().put("auditReads", true), admin)
+                        .statusCode())
+                .isEqualTo(200);
+        assertThat(call(HttpMethod.PUT, settings, "{\"description\": \"ours\"}", "Authorization", admin)
+                        .body())
+                .as("a program that does not know it leaves it on")
+                .contains("\"auditReads\":true");
+        for (int i = 0; i < 3; i++) {
+            get("/api/v1/namespaces/orders/keys/pool.max", rita);
+            get("/api/v1/namespaces/orders/keys/db/url", rita);
+            get("/api/v1/namespaces/billing/keys/rate", rita);
+        }
+        get("/api/v1/namespaces/orders/keys", rita); // names alone
+        assertThat(reads("rita")).containsExactly("HTTP API config:orders/[\"pool.max\",\"db/url\"] done");
+
+        assertThat(get("/api/v1/namespaces/orders/keys/pool.max", sam).statusCode())
+                .isEqualTo(403);
+        get("/api/v1/namespaces/orders/values", rita);
+        assertThat(reads("sam")).containsExactly("HTTP API config:orders/pool.max refused");
+        assertThat(reads("rita")).hasSize(2).startsWith("HTTP API config:orders done");
+    }
+
+    @Test
+    @Tag("access-65")
+    void the_client_port_tells_it_too() throws Exception {
+        somebody("tom", "read orders/pool.max");
+        put("/api/v1/namespaces/orders/settings", new JsonObject().put("auditReads", true), admin);
+        put("/api/v1/access/roles/anonymous", new JsonObject().put("rules", List.of()), admin);
+        ZkServer clients = HttpTestClient.join(ZkServer.start(
+                door.vertx(),
+                TestNode.config(),
+                null,
+                new ClientAuthPolicy(door.parts.passwords(), false),
+                server.engine(),
+                new ClusterMembers(QuorumConfig.majorityOf(1)),
+                new DeliveryTable(System::currentTimeMillis)));
+        try (ZooKeeper client = new ZooKeeper("127.0.0.1:" + clients.port(), 40_000, event -> {})) {
+            client.addAuthInfo("digest", ("tom:" + PASSWORD).getBytes(StandardCharsets.UTF_8));
+            assertThat(client.getData("/config/orders/pool.max", false, null)).isNotEmpty();
+            assertThatThrownBy(() -> client.getData("/config/orders/db/url", false, null))
+                    .isInstanceOf(KeeperException.NoAuthException.class);
+        }
+        assertThat(reads("tom"))
+                .containsExactlyInAnyOrder(
+                        "client port config:orders/pool.max done", "client port config:orders/db/url refused");
+    }
+}

@@ -1,0 +1,191 @@
+package io.latchkey.server.http;
+
+import static io.latchkey.server.http.HttpTestServer.json;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.latchkey.client.testing.Waiting;
+import io.latchkey.server.http.support.Endpoint;
+import io.latchkey.zab.tree.Acl;
+import io.latchkey.zab.tree.CreateMode;
+import io.latchkey.zab.tree.Request;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.net.http.HttpResponse;
+import java.util.List;
+import org.apache.zookeeper.ZooDefs.Ids;
+import org.apache.zookeeper.ZooKeeper;
+import org.junit.jupiter.api.Test;
+
+/** Somebody who administers the servers, and may neither read keys nor take locks. */
+class ServerOnlyAdministratorTest extends AuthenticatedServerTestBase {
+    private static final String ROLES = "/api/v1/access/roles";
+    private static final String ANONYMOUS = ROLES + "/anonymous";
+
+    private HttpResponse<String> delete(String path, String who) {
+        return call(HttpMethod.DELETE, path, "", "Authorization", who);
+    }
+
+    private static JsonObject rules(String... rules) {
+        return new JsonObject().put("rules", new JsonArray(List.of(rules)));
+    }
+
+    @Test
+    void he_gets_no_backup() {
+        String ops = somebody("ops", "administer server", "read server");
+        HttpResponse<String> refused = get("/api/v1/cluster/backup", ops);
+        assertThat(refused.statusCode()).isEqualTo(403);
+        assertThat(json(refused).getString("detail"))
+                .contains("a backup contains all data", "role admin", "no rule of ops (of-ops) allows: read");
+        assertThat(call(HttpMethod.HEAD, "/api/v1/cluster/backup", "", "Authorization", ops)
+                        .statusCode())
+                .isEqualTo(403);
+        String all = somebody(
+                "all",
+                "read config:",
+                "write config:",
+                "administer config:",
+                "read lock:",
+                "lock lock:",
+                "administer lock:",
+                "read path:/",
+                "write path:/",
+                "administer path:/",
+                "read server",
+                "administer server");
+        assertThat(call(HttpMethod.HEAD, "/api/v1/cluster/backup", "", "Authorization", all)
+                        .statusCode())
+                .as("who may all that the role allows")
+                .isEqualTo(200);
+    }
+
+    @Test
+    void he_sees_no_names_that_he_may_not_read() throws Exception {
+        String ops = somebody("ops", "administer server", "read server");
+        somebody("other", "read orders/secret-key");
+        put("/api/v1/namespaces/hidden-namespace/keys/x", new JsonObject(), admin);
+        put("/api/v1/namespaces/hidden-namespace/settings", new JsonObject(), admin);
+        try (ZooKeeper client = new ZooKeeper("127.0.0.1:" + server.clientPort(), 30_000, event -> {})) {
+            client.create("/hidden-znode", null, Ids.OPEN_ACL_UNSAFE, org.apache.zookeeper.CreateMode.EPHEMERAL);
+            client.exists("/hidden-watched", true);
+            for (String command : List.of("dump", "watches", "wchc", "watches_by_path", "wchp")) {
+                assertThat(get("/commands/" + command, ops).statusCode())
+                        .as(command)
+                        .isEqualTo(403);
+                assertThat(get("/commands/" + command, admin).body()).contains("hidden-");
+            }
+            assertThat(get("/api/v1/sessions", admin).body()).contains("hidden-znode");
+            for (Endpoint endpoint : ApiOperations.ALL) {
+                if (endpoint.method().equals(HttpMethod.GET)
+                        && !endpoint.template().contains("roles")) {
+                    String path = endpoint.template()
+                            .replaceAll("\\{command}", "stats")
+                            .replaceAll("\\{\\w+}", "x");
+                    assertThat(get(path, ops).body()).as(path).doesNotContain("hidden-", "secret-");
+                }
+            }
+            assertThat(get("/api/v1/sessions", ops).body()).contains("\"ephemeralCount\":1");
+            assertThat(get("/api/v1/access/audit", ops).body())
+                    .contains("user ops")
+                    .doesNotContain("config:");
+            assertThat(get("/api/v1/access/audit", admin).body()).contains("config:hidden-namespace/x");
+        }
+    }
+
+    /** Locks may lie anywhere in the tree, as Curator's do. */
+    @Test
+    void who_may_see_the_locks_in_their_place_sees_no_other() throws Exception {
+        String locks = somebody("locks", "read lock:", "administer server", "read server");
+        String queue = "/hidden/queue";
+        for (String path : List.of("/hidden", queue)) {
+            server.submit(new Request.Create(path, null, Acl.OPEN, CreateMode.PERSISTENT));
+        }
+        for (int i = 0; i < 3; i++) {
+            server.submit(new Request.Create(queue + "/lock-", null, Acl.OPEN, CreateMode.PERSISTENT_SEQUENTIAL));
+        }
+        String top = "latchkey_lock_top_waiting{lock=\"" + queue;
+        Waiting.until(
+                "the queue is counted", () -> get("/metrics", admin).body().contains(top));
+        assertThat(get("/metrics", locks).body())
+                .contains("latchkey_locks_waiting 2")
+                .doesNotContain("hidden");
+
+        String releases = "/api/v1/locks/forced-releases";
+        JsonObject wish = new JsonObject()
+                .put("path", queue)
+                .put("entry", "lock-0000000000")
+                .put(
+                        "token",
+                        Long.toString(
+                                server.tree().node(queue + "/lock-0000000000").czxid()))
+                .put("reason", "gone");
+        HttpResponse<String> taken =
+                call(HttpMethod.POST, releases, wish.encode(), "Authorization", admin, "Latchkey-Author", "ann");
+        assertThat(taken.statusCode()).as(taken.body()).isEqualTo(200);
+        assertThat(get(releases, admin).body()).contains("hidden");
+        assertThat(get(releases, locks).body()).isEqualTo("{\"forcedReleases\":[]}");
+    }
+
+    @Test
+    void he_opens_no_door_that_others_have_closed() {
+        String ops = somebody("ops", "administer server");
+        put(ANONYMOUS, rules("read path:/app"), admin);
+        HttpResponse<String> refused = delete(ANONYMOUS, ops);
+        assertThat(refused.statusCode()).isEqualTo(403);
+        assertThat(json(refused).getString("detail"))
+                .contains("role anonymous grants almost all permissions", "all permissions of role admin");
+        assertThat(put(ANONYMOUS, rules("write path:/"), ops).statusCode()).isEqualTo(403);
+        assertThat(get(ROLES, admin).body()).contains("read path:/app");
+        assertThat(put(ANONYMOUS, rules(), ops).statusCode()).as("less for all").isEqualTo(200);
+        assertThat(delete(ANONYMOUS, admin).statusCode()).isEqualTo(204);
+    }
+
+    @Test
+    void he_becomes_nobody_who_may_more() {
+        String ops = somebody("ops", "administer server");
+        somebody("eve", "write orders/");
+        put(USERS + "eve", new JsonObject().put("disabled", true), admin);
+        for (JsonObject change : List.of(
+                new JsonObject().put("disabled", false),
+                new JsonObject().put("password", "another horse"),
+                new JsonObject().put("password", "another horse").put("sasl", true),
+                new JsonObject().put("roles", new JsonArray(List.of("editor"))))) {
+            assertThat(put(USERS + "eve", change, ops).statusCode())
+                    .as(change.encode())
+                    .isEqualTo(403);
+        }
+        assertThat(put(ROLES + "/of-ops", rules("administer server", "read config:"), ops)
+                        .statusCode())
+                .isEqualTo(403);
+        assertThat(delete(USERS + "eve", ops).statusCode()).isEqualTo(204);
+    }
+
+    @Test
+    void roles_are_shown_to_those_who_may_see_what_they_name() {
+        String nobody = somebody("nil");
+        String reader = somebody("una", "read orders/");
+        somebody("other", "write orders/secret-key");
+        somebody("more", "write orders/secret-key", "read billing/secret-rate");
+        assertThat(names(nobody))
+                .contains("viewer", "editor", "admin", "anonymous", "of-nil")
+                .doesNotContain("of-una", "of-other", "of-more");
+        assertThat(names(reader)).contains("of-una", "of-other").doesNotContain("of-more");
+        assertThat(names(admin)).contains("of-more");
+        assertThat(get(ROLES, nobody).body()).doesNotContain("secret-");
+
+        for (String role : List.of("of-more", "of-none-at-all")) {
+            JsonObject wish = new JsonObject().put("name", "x").put("roles", new JsonArray(List.of(role)));
+            HttpResponse<String> refused = post("/api/v1/access/tokens", wish, nobody);
+            assertThat(refused.statusCode()).isEqualTo(409);
+            assertThat(json(refused).getString("detail"))
+                    .startsWith("role '" + role + "' does not exist or you cannot grant it; available roles: admin")
+                    .doesNotContain("secret-", "of-una");
+        }
+    }
+
+    private List<String> names(String who) {
+        return json(get(ROLES, who)).getJsonArray("roles").stream()
+                .map(role -> ((JsonObject) role).getString("name"))
+                .toList();
+    }
+}

@@ -1,0 +1,81 @@
+package io.latchkey.server.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.latchkey.client.ClientOptions;
+import io.latchkey.client.ConfigClient;
+import io.latchkey.client.ConfigView;
+import io.latchkey.server.http.support.Endpoint;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.json.JsonObject;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** Who may read one key is told nothing of the others, by whatever way he asks. */
+class SingleKeyPermissionTest extends AuthenticatedServerTestBase {
+    /** Stands in names, values, comments, authors and labels of all that he may not read. */
+    private static final String WORD = "zebra";
+
+    private static final String ORDERS = "/api/v1/namespaces/orders";
+    private static final Map<String, String> QUERIES =
+            Map.of("search", "?q=e", "changes", "?after=0", "delivery", "?waitMs=0", "tree", "?path=/config/orders");
+
+    private static String path(Endpoint endpoint, String key) {
+        String path = endpoint.template()
+                .replace("{namespace}", "orders")
+                .replace("{key}", key)
+                .replace("{command}", "stats")
+                .replaceAll("\\{\\w+}", "1");
+        return path + QUERIES.getOrDefault(path.substring(path.lastIndexOf('/') + 1), "");
+    }
+
+    private void fill() {
+        for (String value : List.of("1", WORD)) {
+            HttpResponse<String> published = call(
+                    HttpMethod.PUT,
+                    ORDERS + "/keys/vault/" + WORD,
+                    value,
+                    "Authorization",
+                    admin,
+                    "Latchkey-Comment",
+                    WORD);
+            assertThat(published.statusCode()).as(published.body()).isIn(200, 201);
+        }
+        JsonObject gray = new JsonObject("{\"percent\": 50, \"comment\": \"zebra\", \"labels\": {\"zone\": \"zebra\"},"
+                + " \"changes\": [{\"key\": \"vault/zebra\", \"value\": \"zebra\"}]}");
+        assertThat(post(ORDERS + "/gray", gray, admin).statusCode()).isEqualTo(201);
+        assertThat(call(HttpMethod.PUT, ORDERS + "/drafts/vault/" + WORD, WORD, "Authorization", admin)
+                        .statusCode())
+                .isIn(200, 201);
+    }
+
+    @Test
+    void he_is_told_nothing_by_the_way() throws Exception {
+        fill();
+        String reader = somebody("reads-one", "read orders/pool.max");
+        ClientOptions options = ClientOptions.builder("127.0.0.1:" + server.clientPort())
+                .application(WORD)
+                .label("zone", WORD)
+                .build();
+        List<String> told = new ArrayList<>();
+        try (ConfigClient client = ConfigClient.connect(options);
+                ConfigView view = client.view("orders/vault").ready(Duration.ofMinutes(5))) {
+            assertThat(view.keys()).containsExactly(WORD);
+            assertThat(get(ORDERS + "/clients", admin).body()).contains(WORD);
+            for (Endpoint endpoint : ApiOperations.ALL) {
+                if (endpoint.method().equals(HttpMethod.GET)
+                        && !endpoint.template().endsWith("/events")) {
+                    String path = path(endpoint, "pool.max");
+                    if (get(path, reader).body().contains(WORD)) {
+                        told.add(path);
+                    }
+                }
+            }
+        }
+        assertThat(told).isEmpty();
+    }
+}

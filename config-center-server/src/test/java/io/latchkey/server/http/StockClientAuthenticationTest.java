@@ -1,0 +1,183 @@
+package io.latchkey.server.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.latchkey.server.settings.Setting;
+import io.latchkey.server.settings.Settings;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.Consumer;
+import javax.security.auth.login.AppConfigurationEntry;
+import javax.security.auth.login.AppConfigurationEntry.LoginModuleControlFlag;
+import javax.security.auth.login.Configuration;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.Watcher.Event.KeeperState;
+import org.apache.zookeeper.ZooDefs.Perms;
+import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.client.ZKClientConfig;
+import org.apache.zookeeper.data.ACL;
+import org.apache.zookeeper.data.ClientInfo;
+import org.apache.zookeeper.data.Id;
+import org.apache.zookeeper.server.auth.DigestLoginModule;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Stock clients sign in by SASL or by digest, and hear it when they are refused. */
+class StockClientAuthenticationTest extends AuthenticatedServerTestBase {
+    private static final int SESSION_MS = 30_000;
+
+    @TempDir
+    private static Path dir;
+
+    private Path jaasFile;
+    private int port;
+
+    /** ZooKeeper's list has two people. */
+    @Override
+    Map<Setting<?>, String> settings() throws Exception {
+        jaasFile = Files.writeString(
+                dir.resolve("jaas.conf"),
+                "Server { org.apache.zookeeper.server.auth.DigestLoginModule required user_bob=\"bobsecret\""
+                        + " user_lea=\"leasecret\"; };");
+        return Map.of(Settings.CLIENT_JAAS_FILE, jaasFile.toString());
+    }
+
+    @BeforeAll
+    void openPortForUsersAlone() {
+        put("/api/v1/access/roles/anonymous", new JsonObject().put("rules", new JsonArray()), admin);
+        port = server.clientPort();
+    }
+
+    /** What a client does once it has signed in. */
+    private interface Work {
+        void with(ZooKeeper client) throws Exception;
+    }
+
+    private static void signedIn(int at, String name, String password, Work work) throws Exception {
+        Configuration.setConfiguration(jaas(name, password));
+        try (ZooKeeper client = new ZooKeeper("127.0.0.1:" + at, SESSION_MS, event -> {}, bySasl())) {
+            work.with(client);
+        } finally {
+            Configuration.setConfiguration(null);
+        }
+    }
+
+    /** So the application hears of it, and does not try for ever. */
+    private static void refused(int at, String name, String password) throws Exception {
+        Configuration.setConfiguration(jaas(name, password));
+        try {
+            expectAuthFailed(at, bySasl(), client -> {});
+        } finally {
+            Configuration.setConfiguration(null);
+        }
+    }
+
+    @Test
+    @Tag("access-33")
+    void a_stock_client_signs_in_by_sasl() throws Exception {
+        String password = "gr\u00fc\u00dfe von kay";
+        put(USERS + "kay", user("viewer").put("password", password).put("sasl", true), admin);
+        signedIn(port, "kay", password, client -> {
+            assertThat(client.getData("/config/orders/pool.max", false, null))
+                    .asString()
+                    .isEqualTo("17");
+            assertThat(client.whoAmI()).extracting(ClientInfo::getAuthScheme).contains("sasl");
+        });
+        refused(port, "kay", "wrong horse");
+    }
+
+    /** As with ZooKeeper: he is known to ACLs, and is nobody's user. */
+    @Test
+    void who_is_in_zookeepers_list_signs_in_by_sasl_for_acls_alone() throws Exception {
+        try (HttpTestServer fresh = new HttpTestServer(
+                Map.of(Settings.CLIENT_SIGN_IN_REQUIRED, "true", Settings.CLIENT_JAAS_FILE, jaasFile.toString()))) {
+            int strict = fresh.clientPort();
+            // no List.of, in which the client can't look for null
+            List<ACL> bobs = Collections.singletonList(new ACL(Perms.ALL, new Id("sasl", "bob")));
+            signedIn(strict, "bob", "bobsecret", client -> {
+                client.create("/bobs", new byte[] {7}, bobs, CreateMode.PERSISTENT);
+                assertThat(client.getData("/bobs", false, null)).containsExactly(7);
+            });
+            signedIn(strict, "lea", "leasecret", client -> refuses(client, "/bobs"));
+            refused(strict, "bob", "another");
+        }
+        signedIn(port, "bob", "bobsecret", client -> refuses(client, "/config/orders/pool.max"));
+        JsonObject disabled =
+                new JsonObject().put("roles", new JsonArray().add("viewer")).put("disabled", true);
+        put(USERS + "lea", disabled, admin);
+        refused(port, "lea", "leasecret");
+    }
+
+    private static void refuses(ZooKeeper client, String path) {
+        assertThatThrownBy(() -> client.getData(path, false, null)).isInstanceOf(KeeperException.NoAuthException.class);
+    }
+
+    /** Java's client gives up without a token, others with an error. */
+    @Test
+    void where_nobody_signs_in_by_sasl_no_client_asks_for_ever() throws Exception {
+        try (HttpTestServer fresh = new HttpTestServer()) {
+            refused(fresh.clientPort(), "kay", PASSWORD);
+        }
+    }
+
+    @Test
+    @Tag("access-34")
+    void a_wrong_digest_is_final_where_signing_in_is_required() throws Exception {
+        try (HttpTestServer strict = new HttpTestServer(Map.of(Settings.CLIENT_SIGN_IN_REQUIRED, "true"))) {
+            strict.put(USERS + "ann", user("admin").encode(), "Content-Type", "application/json");
+            expectAuthFailed(
+                    strict.clientPort(),
+                    new ZKClientConfig(),
+                    client -> client.addAuthInfo("digest", "ann:wrong horse".getBytes(StandardCharsets.UTF_8)));
+        }
+    }
+
+    private static void expectAuthFailed(int at, ZKClientConfig config, Consumer<ZooKeeper> signIn) throws Exception {
+        BlockingQueue<KeeperState> states = new LinkedBlockingQueue<>();
+        try (ZooKeeper client =
+                new ZooKeeper("127.0.0.1:" + at, SESSION_MS, event -> states.add(event.getState()), config)) {
+            signIn.accept(client);
+            KeeperState state = states.take();
+            while (state == KeeperState.SyncConnected) {
+                state = states.take();
+            }
+            assertThat(state).isEqualTo(KeeperState.AuthFailed);
+            assertThatThrownBy(() -> client.exists("/", false)).isInstanceOf(KeeperException.AuthFailedException.class);
+        }
+    }
+
+    private static ZKClientConfig bySasl() {
+        ZKClientConfig config = new ZKClientConfig();
+        config.setProperty(ZKClientConfig.LOGIN_CONTEXT_NAME_KEY, "SignedIn");
+        config.setProperty("zookeeper.fips-mode", "false");
+        return config;
+    }
+
+    private static Configuration jaas(String name, String password) {
+        return new Configuration() {
+            @Override
+            public AppConfigurationEntry @Nullable [] getAppConfigurationEntry(String section) {
+                Map<String, String> login = Map.of("username", name, "password", password);
+                return section.equals("SignedIn")
+                        ? new AppConfigurationEntry[] {
+                            new AppConfigurationEntry(
+                                    DigestLoginModule.class.getName(), LoginModuleControlFlag.REQUIRED, login)
+                        }
+                        : null;
+            }
+        };
+    }
+}

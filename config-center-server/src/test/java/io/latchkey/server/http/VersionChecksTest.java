@@ -1,0 +1,247 @@
+package io.latchkey.server.http;
+
+import static io.latchkey.server.http.HttpTestServer.json;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.latchkey.server.http.support.Endpoint;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.net.http.HttpResponse;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Nothing newer is overwritten unseen: each change can say which version its author has looked at, and is refused if
+ * somebody was faster; or it replaces nothing that could be newer, and the table says why.
+ */
+class VersionChecksTest extends AuthenticatedServerTestBase {
+    private static final String NS = "/api/v1/namespaces/{namespace}";
+    private static final String API = "/api/v1/namespaces/seen/";
+
+    /** The changes that carry no version, each with the reason. */
+    private static final Map<String, String> WITHOUT = table("""
+            PUT    /api/v1/namespaces/{namespace}                      makes it; one that is there stays as it is
+            DELETE /api/v1/namespaces/{namespace}                      is refused while there are keys
+            PUT    /api/v1/namespaces/{namespace}/editors/{key}        changes nothing that is kept
+            DELETE /api/v1/namespaces/{namespace}/editors/{key}        changes nothing that is kept
+            DELETE /api/v1/namespaces/{namespace}/gray/{number}        all have again what is published, whatever that is
+            POST   /api/v1/namespaces/{namespace}/releases/{release}/undo  the release knows which versions it made
+            POST   /api/v1/namespaces/{namespace}/preflight            changes nothing
+            POST   /api/v1/access/sign-in                              changes nothing of others
+            POST   /api/v1/access/sign-out                             changes nothing of others
+            PUT    /api/v1/access/me/password                          names the old password
+            DELETE /api/v1/access/roles/{role}                         is refused while somebody has the role
+            POST   /api/v1/access/tokens                               makes a new one
+            DELETE /api/v1/access/tokens/{token}                       a token never changes
+            DELETE /api/v1/access/users/{user}                         whoever it is now is to go
+            POST   /api/v1/access/users/{user}/sign-out                whoever it is now is to go
+            POST   /api/v1/memory/free                                 purges history only
+            DELETE /api/v1/sessions/{session}                          a session is never another one
+            POST   /api/v1/cluster/leader                              names who is to lead, whoever does now
+            POST   /api/v1/tree/copy                                   only to where nothing is
+            PUT    /api/v1/clusters/{cluster}/{operation}              passes on what the other cluster asks for
+            POST   /api/v1/clusters/{cluster}/{operation}              passes on what the other cluster asks for
+            DELETE /api/v1/clusters/{cluster}/{operation}              passes on what the other cluster asks for
+            """);
+
+    private record Late(String carries, Supplier<HttpResponse<String>> change) {}
+
+    private final Map<String, Late> late = new TreeMap<>();
+
+    private static Map<String, String> table(String text) {
+        return text.lines()
+                .map(line -> line.split("\\s+", 3))
+                .collect(Collectors.toMap(row -> row[0] + " " + row[1], row -> row[2], (a, b) -> a, TreeMap::new));
+    }
+
+    private HttpResponse<String> send(HttpMethod method, String path, JsonObject body, String... headers) {
+        String[] all = new String[headers.length + 2];
+        all[0] = "Authorization";
+        all[1] = admin;
+        System.arraycopy(headers, 0, all, 2, headers.length);
+        return call(method, path, body.encode(), all);
+    }
+
+    private JsonObject done(HttpMethod method, String path, JsonObject body, String... headers) {
+        HttpResponse<String> response = send(method, path, body, headers);
+        assertThat(response.statusCode()).as(path + ": " + response.body()).isBetween(200, 204);
+        return response.body().isEmpty() ? new JsonObject() : json(response);
+    }
+
+    private static JsonObject of(String name, Object value) {
+        return new JsonObject().put(name, value);
+    }
+
+    /** Somebody has seen version 1 of a key, and somebody else has published version 2. */
+    private String raced(String key) {
+        done(HttpMethod.PUT, API + "keys/" + key, of("v", 1));
+        done(HttpMethod.PUT, API + "keys/" + key, of("v", 2));
+        return key;
+    }
+
+    /** Somebody has seen version 1 of a draft, and somebody else has saved version 2. */
+    private String proposed(String key) {
+        done(HttpMethod.PUT, API + "drafts/" + raced(key), of("v", 3));
+        done(HttpMethod.PUT, API + "drafts/" + key, of("v", 4));
+        return key;
+    }
+
+    private static JsonObject change(String key) {
+        return of("key", key).put("value", "mine");
+    }
+
+    private int gray(String key) {
+        JsonObject wish = of("percent", 10).put("changes", new JsonArray().add(change(key)));
+        return done(HttpMethod.POST, API + "gray", wish).getInteger("number");
+    }
+
+    private void add(String method, String path, String carries, Supplier<HttpResponse<String>> change) {
+        late.put(method + " " + path, new Late(carries, change));
+    }
+
+    private void keys() {
+        String[] one = {"If-Match", "\"1\""};
+        for (String way : new String[] {"/keys/{key}", "/value"}) {
+            String at = way.startsWith("/k") ? "keys/" : "value?key=";
+            add("PUT", NS + way, "If-Match", () -> send(HttpMethod.PUT, API + at + raced("put"), of("v", 3), one));
+            add("DELETE", NS + way, "If-Match", () -> send(HttpMethod.DELETE, API + at + raced("rm"), of("v", 3), one));
+        }
+        add(
+                "POST",
+                NS + "/rollback/{key}",
+                "If-Match",
+                () -> send(HttpMethod.POST, API + "rollback/" + raced("back"), of("version", 1), one));
+        add(
+                "POST",
+                NS + "/rollback",
+                "If-Match",
+                () -> send(HttpMethod.POST, API + "rollback?key=" + raced("back"), of("version", 1), one));
+        add("POST", NS + "/releases", "ifVersion, or the versions of drafts", () -> {
+            JsonObject seen = of("key", proposed("draft")).put("version", 1);
+            assertThat(send(HttpMethod.POST, API + "releases", of("drafts", new JsonArray().add(seen)))
+                            .statusCode())
+                    .isEqualTo(409);
+            JsonObject change = change(raced("several")).put("ifVersion", 1);
+            return send(HttpMethod.POST, API + "releases", of("changes", new JsonArray().add(change)));
+        });
+    }
+
+    private void besideKeys() {
+        String[] one = {"If-Match", "\"1\""};
+        add(
+                "PUT",
+                NS + "/drafts/{key}",
+                "If-Match",
+                () -> send(HttpMethod.PUT, API + "drafts/" + proposed("a"), of("v", 5), one));
+        add(
+                "DELETE",
+                NS + "/drafts/{key}",
+                "If-Match",
+                () -> send(HttpMethod.DELETE, API + "drafts/" + proposed("b"), of("v", 5), one));
+        add("POST", NS + "/approvals", "the versions of the drafts", () -> {
+            JsonObject seen = of("key", proposed("c")).put("version", 1);
+            return send(HttpMethod.POST, API + "approvals", of("drafts", new JsonArray().add(seen)));
+        });
+        add("POST", NS + "/gray", "ifVersion", () -> {
+            JsonObject change = change(raced("first")).put("ifVersion", 1);
+            return send(HttpMethod.POST, API + "gray", of("percent", 10).put("changes", new JsonArray().add(change)));
+        });
+        add("PUT", NS + "/gray/{number}", "version", () -> {
+            int number = gray(raced("wider"));
+            done(HttpMethod.PUT, API + "gray/" + number, of("percent", 5));
+            return send(
+                    HttpMethod.PUT, API + "gray/" + number, of("percent", 50).put("version", 1));
+        });
+        add("POST", NS + "/gray/{number}/promote", "versions; without them, those when it began", () -> {
+            int number = gray("promoted");
+            raced("promoted");
+            String promote = API + "gray/" + number + "/promote";
+            assertThat(send(HttpMethod.POST, promote, new JsonObject()).statusCode())
+                    .isEqualTo(409);
+            return send(HttpMethod.POST, promote, of("versions", of("promoted", 1)));
+        });
+        add("POST", NS + "/restore", "versions; without them, all keys, whatever came since", () -> {
+            JsonObject seen = of(raced("restored"), 1);
+            return send(HttpMethod.POST, API + "restore", of("at", "1").put("versions", seen));
+        });
+        for (String what : new String[] {"settings", "formats"}) {
+            add("PUT", NS + "/" + what, "version", () -> {
+                raced("any");
+                int seen = done(HttpMethod.GET, API + what, new JsonObject()).getInteger("version");
+                done(HttpMethod.PUT, API + what, new JsonObject());
+                return send(HttpMethod.PUT, API + what, of("version", seen));
+            });
+        }
+    }
+
+    private void others() {
+        add("PUT", USERS + "{user}", "version", () -> {
+            done(HttpMethod.PUT, USERS + "ben", user("viewer").put("version", 0));
+            return send(HttpMethod.PUT, USERS + "ben", user("admin").put("version", 0));
+        });
+        add("PUT", "/api/v1/access/roles/{role}", "version", () -> {
+            String role = "/api/v1/access/roles/team";
+            done(HttpMethod.PUT, role, of("rules", new JsonArray().add("read orders/")));
+            done(HttpMethod.PUT, role, of("rules", new JsonArray().add("write orders/")));
+            return send(HttpMethod.PUT, role, of("rules", new JsonArray()).put("version", 1));
+        });
+        String[] past = {"If-Match", "\"7\""};
+        String members = "/api/v1/cluster/members";
+        JsonObject member = of("address", "d.example:2888").put("kind", "OBSERVER");
+        JsonObject all = of("members", new JsonArray().add(member.copy().put("serverId", 1)));
+        add("PUT", members, "If-Match", () -> send(HttpMethod.PUT, members, all, past));
+        add(
+                "POST",
+                members,
+                "If-Match",
+                () -> send(HttpMethod.POST, members, of("remove", new JsonArray().add(2)), past));
+        add("PUT", members + "/{serverId}", "If-Match", () -> send(HttpMethod.PUT, members + "/2", member, past));
+        add("DELETE", members + "/{serverId}", "If-Match", () -> send(HttpMethod.DELETE, members + "/2", member, past));
+        add("PUT", "/api/v1/tree", "version", () -> send(HttpMethod.PUT, written("/a") + "&version=0", of("v", 3)));
+        add(
+                "DELETE",
+                "/api/v1/tree",
+                "version",
+                () -> send(HttpMethod.DELETE, written("/b") + "&version=0", of("v", 3)));
+    }
+
+    /** Somebody has seen version 0 of a znode, and somebody else has set its data. */
+    private String written(String path) {
+        String znode = "/api/v1/tree?path=" + path;
+        done(HttpMethod.PUT, znode, of("v", 1));
+        done(HttpMethod.PUT, znode + "&version=0", of("v", 2));
+        return znode;
+    }
+
+    /** Locks are held by leases and tokens, which no two changes share. */
+    private static boolean isOfLocks(Endpoint endpoint) {
+        return endpoint.template().matches("/api/v1/(leases|locks|elections|semaphores|rwlocks).*");
+    }
+
+    @Test
+    void whoever_was_faster_is_not_overwritten() {
+        keys();
+        besideKeys();
+        others();
+        Map<String, String> changes = new TreeMap<>(WITHOUT);
+        late.forEach((operation, one) -> changes.put(operation, one.carries()));
+        assertThat(ApiOperations.ALL.stream()
+                        .filter(Endpoint::writes)
+                        .filter(endpoint -> endpoint.template().startsWith("/api/v1/"))
+                        .filter(endpoint -> !isOfLocks(endpoint))
+                        .map(endpoint -> endpoint.method() + " " + endpoint.template()))
+                .as("each change is in the table, and no other")
+                .containsExactlyInAnyOrderElementsOf(changes.keySet());
+        late.forEach((operation, one) -> {
+            HttpResponse<String> response = one.change().get();
+            assertThat(response.statusCode())
+                    .as(operation + ": " + response.body())
+                    .isIn(409, 412);
+            assertThat(json(response).getString("detail")).as(operation).isNotBlank();
+        });
+    }
+}

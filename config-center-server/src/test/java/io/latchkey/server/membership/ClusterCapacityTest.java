@@ -1,0 +1,101 @@
+package io.latchkey.server.membership;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.latchkey.server.common.MemoryBudget;
+import io.latchkey.server.monitoring.ClusterStatus;
+import io.latchkey.server.monitoring.ServerStatus;
+import io.latchkey.zab.core.QuorumConfig;
+import io.latchkey.zab.core.Role;
+import io.latchkey.zab.core.Zxid;
+import io.latchkey.zab.tree.Acl;
+import io.latchkey.zab.tree.CreateMode;
+import io.latchkey.zab.tree.DataTree;
+import io.latchkey.zab.tree.Preparer;
+import io.latchkey.zab.tree.Request;
+import io.latchkey.zab.tree.Submission;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ClusterCapacityTest {
+    private static final int DATA_BYTES = 1_000_000;
+
+    private static final QuorumConfig MEMBERS = QuorumConfig.majorityOf(1, 2, 3, 4);
+
+    private final ClusterCapacity room = new ClusterCapacity(new MemoryBudget(10 * DATA_BYTES));
+
+    private static DataTree tree(int bytes) {
+        Request create = new Request.Create("/a", new byte[bytes], Acl.OPEN, CreateMode.PERSISTENT);
+        return new Preparer(List.of())
+                .prepare(DataTree.empty(), Zxid.of(1, 1), 1, 0, 1, Submission.ofServer(create))
+                .applied()
+                .tree();
+    }
+
+    @Test
+    void the_smallest_heap_sets_the_limit_while_its_member_is_down() {
+        long own = room.bytesMax(MEMBERS);
+        ClusterStatus cluster = new ClusterStatus(
+                () -> {
+                    throw new AssertionError("nobody asks for the status");
+                },
+                room,
+                new FeatureLevels(1));
+        cluster.heard(2, status(own + 1));
+        assertThat(room.bytesMax(MEMBERS)).isEqualTo(own);
+        cluster.heard(3, status(own / 2));
+        cluster.heard(4, status(0)); // of an earlier release
+        cluster.heard(5, status(1)); // no member
+        assertThat(room.bytesMax(MEMBERS)).isEqualTo(own / 2);
+        cluster.lost(3);
+        assertThat(room.bytesMax(MEMBERS)).isEqualTo(own / 2);
+        assertThat(room.bytesMax(QuorumConfig.majorityOf(1, 2, 4)))
+                .as("after its removal")
+                .isEqualTo(own);
+        cluster.heard(3, status(own));
+        assertThat(room.bytesMax(MEMBERS))
+                .as("after its restart with a larger heap")
+                .isEqualTo(own);
+    }
+
+    @Test
+    void the_limit_of_a_member_survives_a_restart(@TempDir Path dir) {
+        MemberReportedValuesFile.attach(dir.resolve("member-limits"), room.reported(), Runnable::run);
+        room.heard(3, 1_000);
+
+        ClusterCapacity restarted = new ClusterCapacity(room.budget());
+        MemberReportedValuesFile.attach(dir.resolve("member-limits"), restarted.reported(), Runnable::run);
+        assertThat(restarted.bytesMax(MEMBERS)).isEqualTo(1_000);
+        restarted.heard(3, 2_000);
+        restarted.recall(Map.of(3, 1_000L));
+        assertThat(restarted.bytesMax(MEMBERS))
+                .as("the member's own report takes precedence")
+                .isEqualTo(2_000);
+    }
+
+    private static byte[] status(long dataBytesMax) {
+        return new ServerStatus(Role.FOLLOWING, true, 1, 1, 1, 2, false, 0, false, null, dataBytesMax, Map.of())
+                .encode();
+    }
+
+    @Test
+    void people_hear_of_it_before_data_are_refused() {
+        assertThat(room.attention(tree(DATA_BYTES / 10), MEMBERS)).isNull();
+        assertThat(room.attention(tree((int) (room.bytesMax(MEMBERS) * 3 / 4) - 10_000), MEMBERS))
+                .startsWith("data uses 7")
+                .contains(
+                        "percent of the limit derived from this server's heap",
+                        "at 100 percent",
+                        "jvm.options",
+                        "latchkey memory");
+        DataTree full = tree((int) room.bytesMax(MEMBERS));
+        assertThat(room.isFull(full, MEMBERS)).isTrue();
+        assertThat(room.attention(full, MEMBERS))
+                .contains("writes that add data are rejected; reads, locks and deletions continue");
+        room.heard(2, room.bytesMax(MEMBERS) / 2);
+        assertThat(room.attention(full, MEMBERS)).contains("the smallest heap (server 2)");
+    }
+}

@@ -1,0 +1,82 @@
+package io.latchkey.server.monitoring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.latchkey.server.monitoring.ServerStatus.Lag;
+import io.latchkey.server.peer.PeerStatus;
+import io.latchkey.zab.core.Phase;
+import io.latchkey.zab.core.Role;
+import io.latchkey.zab.runtime.EngineStatus;
+import io.latchkey.zab.runtime.EngineStatus.DiskStatus;
+import io.latchkey.zab.runtime.EngineStatus.PastDivergences;
+import io.latchkey.zab.runtime.ZabServer.ServerState;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ServerStatusEncodingTest {
+    @Test
+    void news_survives_the_wire_and_is_short() {
+        ServerStatus status = new ServerStatus(
+                Role.FOLLOWING,
+                true,
+                7,
+                Long.MAX_VALUE,
+                Long.MAX_VALUE - 1,
+                3,
+                true,
+                Long.MAX_VALUE - 2,
+                false,
+                null,
+                0,
+                Map.of());
+        byte[] bytes = status.encode();
+        assertThat(bytes).hasSizeLessThan(PeerStatus.BYTES_MAX);
+        assertThat(ServerStatus.decode(bytes)).isEqualTo(status);
+    }
+
+    @Test
+    void a_leader_tells_who_is_behind_and_for_how_long() {
+        Map<Integer, Lag> behind = new TreeMap<>();
+        for (int id = 1; id <= 50; id++) {
+            behind.put(id, new Lag(Long.MAX_VALUE, Long.MAX_VALUE));
+        }
+        ServerStatus status = new ServerStatus(Role.LEADING, true, 7, 1, 1, 2, false, 1, true, behind, 0, Map.of());
+        byte[] bytes = status.encode();
+        assertThat(bytes).hasSizeLessThan(PeerStatus.BYTES_MAX);
+        assertThat(ServerStatus.decode(bytes)).isEqualTo(status);
+    }
+
+    @Test
+    void a_follower_hears_from_its_leader_how_far_it_is_behind() {
+        ServerState state = new ServerState(1, Role.FOLLOWING, Phase.BROADCAST, 7, 2);
+        EngineStatus own = new EngineStatus(state, 0, 0, 0, 0, 0, List.of(), DiskStatus.UNKNOWN, PastDivergences.NONE);
+        ClusterStatus cluster = new ClusterStatus(() -> own);
+        assertThat(cluster.lags(own)).isNull();
+        assertThat(cluster.lag(own)).isEqualTo(Lag.NONE);
+        Lag lag = new Lag(5_000, 12);
+        ServerStatus leader =
+                new ServerStatus(Role.LEADING, true, 7, 1, 1, 2, false, 0, false, Map.of(1, lag), 0, Map.of());
+        cluster.heard(2, leader.encode());
+        assertThat(cluster.lag(own)).isEqualTo(lag);
+        cluster.lost(2);
+        assertThat(cluster.lag(own)).isEqualTo(Lag.NONE);
+    }
+
+    @Test
+    void a_newer_release_may_tell_more() {
+        String text = "{\"role\":\"LEADING\",\"serving\":true,\"epoch\":1,\"weather\":\"fine\"}";
+        assertThat(ServerStatus.decode(text.getBytes(StandardCharsets.UTF_8)))
+                .isEqualTo(new ServerStatus(Role.LEADING, true, 1, 0, 0, 0, false, 0, false, null, 0, Map.of()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "x", "[]", "{}", "{\"role\":\"KING\"}", "{\"role\":\"LEADING\",\"epoch\":\"x\"}"})
+    void what_is_no_news_is_passed_over(String text) {
+        assertThat(ServerStatus.decode(text.getBytes(StandardCharsets.UTF_8))).isNull();
+    }
+}

@@ -1,0 +1,92 @@
+package io.latchkey.server.security.account;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.latchkey.server.audit.AuditTrail;
+import io.latchkey.server.audit.AuditWriteRule;
+import io.latchkey.server.security.account.TokenUsageTracker.TokenCensus;
+import io.latchkey.server.security.authz.AccessPolicy;
+import io.latchkey.server.security.authz.AccessStore;
+import io.latchkey.server.security.authz.ClientPortAuthorizer;
+import io.latchkey.server.security.authz.Identity;
+import io.latchkey.server.security.authz.OidcUser;
+import io.latchkey.server.security.authz.OidcUser.ProviderAccount;
+import io.latchkey.server.security.authz.Role;
+import io.latchkey.server.security.authz.Token;
+import io.latchkey.server.security.authz.User;
+import io.latchkey.zab.tree.Caller;
+import io.latchkey.zab.tree.Leader;
+import io.latchkey.zab.tree.Request;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Which tokens somebody should look at. */
+class UnusedTokensTest {
+    private static final long DAY = 20_000;
+
+    private final Leader leader = new Leader(new ClientPortAuthorizer(), new AuditWriteRule(AuditTrail.KEPT));
+
+    private void change(AccessChange.Plan plan) {
+        List<Request> ops = AccessChange.plan(leader.tree(), plan);
+        if (!ops.isEmpty()) {
+            assertThat(leader.in(0)
+                            .as(Caller.SERVER)
+                            .submit(new Request.Multi(ops))
+                            .toString())
+                    .doesNotContain("Failed");
+        }
+    }
+
+    private void make(String id, String maker) {
+        long madeMs = TimeUnit.DAYS.toMillis(DAY - 300);
+        change(change -> change.put(new Token(id, "app", "", "hash", List.of("viewer"), maker, "", madeMs, 0, false)));
+    }
+
+    private TokenCensus.State state(String id, long day) {
+        AccessPolicy rights = AccessStore.read(leader.tree());
+        return new TokenCensus(leader.tree(), rights, TimeUnit.DAYS.toMillis(day))
+                .of(Objects.requireNonNull(rights.token(id)));
+    }
+
+    /** Tokens are older than the notes on their use when servers are upgraded. */
+    @Test
+    @Tag("access-58")
+    void nobody_takes_a_token_for_unused_before_that_can_be_known() {
+        change(change -> change.put(new User("ann", "hash", null, List.of(Role.ADMIN), false)));
+        make("used", "ann");
+        make("idle", "ann");
+        assertThat(state("idle", DAY).unusedDays()).isZero();
+        change(change -> change.noteUses(Map.of("used", DAY, "revoked", DAY)));
+        change(change -> change.noteUses(Map.of("used", DAY + 50)));
+        assertThat(state("idle", DAY + 100)).isEqualTo(new TokenCensus.State(null, 100, false));
+        assertThat(state("used", DAY + 100))
+                .isEqualTo(new TokenCensus.State(TimeUnit.DAYS.toMillis(DAY + 50), 50, false));
+        assertThat(TokenUsageTracker.Noted.in(leader.tree()).days()).containsOnlyKeys("used");
+        long before = leader.tree().zxid();
+        change(change -> change.noteUses(Map.of("used", DAY + 50)));
+        assertThat(leader.tree().zxid()).as("written once a day").isEqualTo(before);
+    }
+
+    @Test
+    @Tag("access-58")
+    void a_maker_is_gone_who_can_not_sign_in_or_was_not_let_in_for_long() {
+        change(change -> change.put(new User("ann", "hash", null, List.of(Role.ADMIN), false)));
+        ProviderAccount account = new ProviderAccount("https://login.example", "7");
+        change(change -> change.person(new OidcUser(account, List.of("eda"), DAY), "eda", List.of("viewer")));
+        make("of-ann", "ann");
+        make("of-eda", "eda");
+        make("by-key", Identity.ADMIN_KEY.toString());
+        make("of-somebody", "removed");
+        assertThat(state("of-ann", DAY + 91).makerGone()).isFalse();
+        assertThat(state("by-key", DAY + 91).makerGone()).isFalse();
+        assertThat(state("of-somebody", DAY).makerGone()).isTrue();
+        assertThat(state("of-eda", DAY + 90).makerGone()).isFalse();
+        assertThat(state("of-eda", DAY + 91).makerGone()).isTrue();
+        change(change -> change.expel(account));
+        assertThat(state("of-eda", DAY).makerGone()).isTrue();
+    }
+}

@@ -1,0 +1,83 @@
+package io.latchkey.server.security.authz;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** What each request takes, as {@code docs/run/security.md} says it. */
+public final class PermissionTable {
+    private static final Pattern QUOTED = Pattern.compile("`([^`]+)`");
+
+    private PermissionTable() {}
+
+    /**
+     * One line of the table.
+     *
+     * @param rule the rule that is enough, for namespace {@code orders}, key {@code pool.max} and lock {@code orders/17};
+     *     empty if it takes none
+     * @param signedIn whether it takes a sign-in
+     * @param byHttp method and address of each request, without {@code /api/v1}
+     * @param byClientPort names of requests
+     */
+    public record Line(String rule, boolean signedIn, List<String> byHttp, List<String> byClientPort) {}
+
+    public static List<Line> read() {
+        List<Line> lines = new ArrayList<>();
+        boolean inside = false;
+        for (String line : page()) {
+            if (line.startsWith("| Required permission | HTTP")) {
+                inside = true;
+            } else if (inside && !line.startsWith("|")) {
+                break;
+            } else if (inside && !line.startsWith("| ---")) {
+                String[] cells = line.split("\\|", -1);
+                lines.add(
+                        new Line(rule(cells[1]), !cells[1].strip().equals("None"), quoted(cells[2]), quoted(cells[3])));
+            }
+        }
+        assertThat(lines).hasSizeGreaterThan(8);
+        return lines;
+    }
+
+    private static List<String> page() {
+        Path page = Path.of("docs/run/security.md");
+        for (Path at = Path.of("").toAbsolutePath(); at != null; at = at.getParent()) {
+            if (Files.exists(at.resolve(page))) {
+                try {
+                    return Files.readAllLines(at.resolve(page));
+                } catch (IOException e) {
+                    throw new UncheckedIOException(e);
+                }
+            }
+        }
+        throw new AssertionError("there is no " + page);
+    }
+
+    private static String rule(String needs) {
+        List<String> quoted = quoted(needs);
+        return quoted.isEmpty()
+                ? ""
+                : quoted.get(0)
+                        .replace("NS/", "orders/")
+                        .replace("KEY", "pool.max")
+                        .replace("NAME", "orders/17");
+    }
+
+    private static List<String> quoted(String cell) {
+        List<String> texts = new ArrayList<>();
+        Matcher matcher = QUOTED.matcher(cell);
+        while (matcher.find()) {
+            if (!matcher.group(1).startsWith("/")) {
+                texts.add(matcher.group(1));
+            }
+        }
+        return texts;
+    }
+}

@@ -1,0 +1,143 @@
+package io.latchkey.server.security.authz;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.latchkey.server.audit.AuditTrail;
+import io.latchkey.server.audit.AuditWriteRule;
+import io.latchkey.server.security.account.AccessChange;
+import io.latchkey.server.security.account.AccessChangeException;
+import io.latchkey.server.security.account.CredentialReaper;
+import io.latchkey.server.security.authz.OidcUser.ProviderAccount;
+import io.latchkey.zab.tree.Caller;
+import io.latchkey.zab.tree.Leader;
+import io.latchkey.zab.tree.Request;
+import io.latchkey.zab.tree.Result;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Tokens that were made with other tokens, and how many there may be. */
+@Tag("e2e")
+class TokenLineageTest {
+    private static final long NOW_MS = 1_000_000;
+    private static final CredentialReaper.Limits NEVER = new CredentialReaper.Limits(0, 0);
+
+    private final Leader leader = new Leader(new ClientPortAuthorizer(), new AuditWriteRule(AuditTrail.KEPT));
+
+    @BeforeEach
+    void makeUsers() {
+        change(change -> change.put(new User("ann", "hash", null, List.of(Role.ADMIN), false)));
+        change(change -> change.put(new User("ben", "hash", null, List.of("viewer"), false)));
+    }
+
+    private void change(AccessChange.Plan plan) {
+        List<Request> ops = AccessChange.plan(leader.tree(), plan);
+        Result result = leader.in(0).as(Caller.SERVER).submit(new Request.Multi(ops));
+        assertThat(result.toString()).doesNotContain("Failed");
+    }
+
+    /** @param madeBy a user, or {@code token ID} */
+    private static Token token(String id, String user, String madeBy, long expiresMs) {
+        String source = madeBy.startsWith("token ") ? madeBy.substring(6) : "";
+        List<String> roles = user.isEmpty() ? List.of("viewer") : List.of();
+        return new Token(id, "app", user, "hash", roles, madeBy, source, NOW_MS, expiresMs, false);
+    }
+
+    private void make(Token... tokens) {
+        change(change -> List.of(tokens).forEach(change::put));
+    }
+
+    private List<String> valid() {
+        return AccessStore.read(leader.tree()).tokens().stream()
+                .filter(token -> !token.ended())
+                .map(Token::id)
+                .toList();
+    }
+
+    @Test
+    void a_change_parses_only_the_roles_that_it_modified() {
+        change(change -> change.put(new Role("team", List.of(Permission.parse("read orders/")))));
+        Role parsed = AccessStore.read(leader.tree()).role("team");
+
+        make(token("a", "", "ben", 0));
+        assertThat(AccessStore.read(leader.tree()).role("team")).isNotNull().isSameAs(parsed);
+
+        Role changed = new Role("team", List.of(Permission.parse("read billing/")));
+        change(change -> change.put(changed));
+        assertThat(AccessStore.read(leader.tree()).role("team")).isEqualTo(changed);
+    }
+
+    @Test
+    void a_token_ends_with_all_that_came_of_it_when_its_time_is_over() {
+        make(token("a", "", "ben", NOW_MS + 5), token("other", "", "ben", 0));
+        make(token("b", "", "token a", 0)); // as earlier releases allowed
+        make(token("c", "", "token b", NOW_MS + 500));
+        change(change -> change.endOverdue(NOW_MS + 4, NEVER));
+        assertThat(valid()).containsExactly("a", "b", "c", "other");
+        change(change -> change.endOverdue(NOW_MS + 6, NEVER));
+        assertThat(valid()).containsExactly("other");
+        assertThat(AccessStore.read(leader.tree()).tokens())
+                .as("people see for a while why an application is refused")
+                .hasSize(4);
+    }
+
+    @Test
+    void what_an_earlier_server_has_left_over_ends_soon() {
+        make(token("a", "", "ben", 0), token("login", "ben", "ben", 0));
+        make(token("b", "", "token a", 0));
+        leader.in(0).as(Caller.SERVER);
+        leader.delete(AccessStore.TOKENS + "/a");
+        leader.delete(AccessStore.USERS + "/ben");
+        assertThat(valid()).containsExactly("b", "login");
+        change(change -> change.endOverdue(NOW_MS, NEVER));
+        assertThat(valid()).isEmpty();
+    }
+
+    @Test
+    void nobody_makes_tokens_without_end_and_others_still_can() {
+        Token[] all = IntStream.range(0, AccessChange.TOKENS_MAX - 1)
+                .mapToObj(i -> token("t" + i, "", i == 0 ? "ben" : "token t0", 0))
+                .toArray(Token[]::new);
+        make(all[0]);
+        make(List.of(all).subList(1, all.length).toArray(Token[]::new));
+        make(token("last", "", "ben", 0));
+        for (String maker : List.of("ben", "token last")) {
+            assertThatThrownBy(() -> make(token("more", "", maker, 0)))
+                    .isInstanceOf(AccessChangeException.class)
+                    .hasMessageContaining("ben has reached the limit of 1000 valid tokens")
+                    .hasMessageContaining("revoke unused ones");
+        }
+        make(token("of-ann", "", "ann", 0));
+        change(change -> change.removeToken("t0"));
+        assertThat(valid()).containsExactly("last", "of-ann");
+    }
+
+    @Test
+    void one_login_too_many_ends_the_oldest() {
+        for (int i = 0; i <= AccessChange.PERSONAL_TOKENS_MAX; i++) {
+            make(new Token("p" + i, "login", "ben", "hash", List.of(), "ben", "", NOW_MS + i, 0, false));
+        }
+        assertThat(valid())
+                .hasSize(AccessChange.PERSONAL_TOKENS_MAX)
+                .contains("p1", "p" + AccessChange.PERSONAL_TOKENS_MAX)
+                .doesNotContain("p0");
+    }
+
+    @Test
+    @Tag("access-57")
+    void who_signs_in_with_the_provider_again_keeps_his_tokens() {
+        ProviderAccount account = new ProviderAccount("https://login.example", "7");
+        CredentialReaper.Limits week = new CredentialReaper.Limits(0, 7);
+        change(change -> change.person(new OidcUser(account, List.of("eda"), 1), "eda", List.of("viewer")));
+        make(token("mine", "eda", "eda", 0), token("of-ben", "ben", "ben", 0), token("app", "", "eda", 0));
+        change(change -> change.person(new OidcUser(account, List.of("eda"), 8), "eda", List.of("viewer")));
+        change(change -> change.endOverdue(TimeUnit.DAYS.toMillis(15), week));
+        assertThat(valid()).contains("mine");
+        change(change -> change.endOverdue(TimeUnit.DAYS.toMillis(16), week));
+        assertThat(valid()).containsExactly("app", "of-ben");
+    }
+}

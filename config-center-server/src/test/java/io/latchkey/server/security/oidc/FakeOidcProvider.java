@@ -1,0 +1,191 @@
+package io.latchkey.server.security.oidc;
+
+import com.nimbusds.jose.JOSEException;
+import com.nimbusds.jose.JWSAlgorithm;
+import com.nimbusds.jose.JWSHeader;
+import com.nimbusds.jose.crypto.RSASSASigner;
+import com.nimbusds.jose.jwk.JWKSet;
+import com.nimbusds.jose.jwk.RSAKey;
+import com.nimbusds.jose.jwk.gen.RSAKeyGenerator;
+import com.nimbusds.jwt.JWTClaimsSet;
+import com.nimbusds.jwt.SignedJWT;
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import io.latchkey.server.settings.Setting;
+import io.latchkey.server.settings.Settings;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.Date;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+
+/** An OpenID Connect provider on loopback, which takes on the habits of those that companies have. */
+public final class FakeOidcProvider implements AutoCloseable {
+    public static final String CLIENT = "https://config.example/";
+    public static final String SECRET = "a+b%2Fc:d~sixteen";
+
+    private final HttpServer server;
+    private final ScheduledExecutorService later = Executors.newSingleThreadScheduledExecutor();
+    private final RSAKey key;
+    private final Map<String, String> lastAsked = new ConcurrentHashMap<>();
+    /** What it tells of itself. */
+    final JsonObject description = new JsonObject();
+    /** What the tokens say, beside what all say. */
+    public final Map<String, Object> identity =
+            new TreeMap<>(Map.of("preferred_username", "ann", "groups", List.of("dev")));
+
+    final Map<String, Object> access = new TreeMap<>();
+    /** Empty: nobody may ask. */
+    JsonObject userInfo = new JsonObject();
+
+    List<String> manyGroups = List.of();
+    boolean clientInForm;
+    int keysDelayMs;
+
+    public FakeOidcProvider() throws IOException, JOSEException {
+        key = new RSAKeyGenerator(2048).keyID("one").generate();
+        server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        description
+                .put("issuer", address())
+                .put("authorization_endpoint", address() + "/authorize")
+                .put("token_endpoint", address() + "/token")
+                .put("userinfo_endpoint", address() + "/userinfo")
+                .put("jwks_uri", address() + "/keys");
+        server.createContext("/.well-known/openid-configuration", exchange -> answer(exchange, 200, description));
+        server.createContext(
+                "/common/v2.0/.well-known/openid-configuration", exchange -> answer(exchange, 200, description));
+        server.createContext("/keys", this::keys);
+        server.createContext("/token", this::token);
+        server.createContext("/userinfo", exchange -> answer(exchange, userInfo.isEmpty() ? 401 : 200, userInfo));
+        server.createContext("/v1.0/me/getMemberObjects", this::groups);
+        server.start();
+    }
+
+    /**
+     * The settings with which people sign in by it.
+     *
+     * @param roles of its groups, as {@code dev=editor}
+     */
+    public Map<Setting<?>, String> settings(String roles) {
+        return Map.of(
+                Settings.HTTP_URL,
+                "https://config.example",
+                Settings.HTTP_OIDC_ISSUER,
+                address(),
+                Settings.HTTP_OIDC_CLIENT_ID,
+                CLIENT,
+                Settings.HTTP_OIDC_CLIENT_SECRET,
+                SECRET,
+                Settings.HTTP_OIDC_ROLES,
+                roles);
+    }
+
+    private void keys(HttpExchange exchange) {
+        Callable<Void> answer = () -> {
+            answer(exchange, 200, new JsonObject(new JWKSet(key.toPublicJWK()).toString()));
+            return null;
+        };
+        var unused = later.schedule(answer, keysDelayMs, TimeUnit.MILLISECONDS);
+    }
+
+    public String address() {
+        return "http://127.0.0.1:" + server.getAddress().getPort();
+    }
+
+    private static void answer(HttpExchange exchange, int status, JsonObject json) throws IOException {
+        byte[] bytes = json.encode().getBytes(StandardCharsets.UTF_8);
+        exchange.sendResponseHeaders(status, bytes.length);
+        exchange.getResponseBody().write(bytes);
+        exchange.close();
+    }
+
+    static Map<String, String> form(String text) {
+        Map<String, String> form = new HashMap<>();
+        for (String part : text.split("&", -1)) {
+            int equals = part.indexOf('=');
+            form.put(part.substring(0, equals), URLDecoder.decode(part.substring(equals + 1), StandardCharsets.UTF_8));
+        }
+        return form;
+    }
+
+    /** Knows the client by the way that it wants, with both parts encoded as in a form. */
+    private boolean knows(HttpExchange exchange, Map<String, String> form) {
+        String header = exchange.getRequestHeaders().getFirst("Authorization");
+        if (header == null || clientInForm) {
+            return clientInForm && SECRET.equals(form.get("client_secret")) && CLIENT.equals(form.get("client_id"));
+        }
+        String[] both = new String(Base64.getDecoder().decode(header.substring(6)), StandardCharsets.UTF_8).split(":");
+        return both.length == 2
+                && URLDecoder.decode(both[0], StandardCharsets.UTF_8).equals(CLIENT)
+                && URLDecoder.decode(both[1], StandardCharsets.UTF_8).equals(SECRET);
+    }
+
+    private void token(HttpExchange exchange) throws IOException {
+        Map<String, String> form = form(new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
+        if (knows(exchange, form)) {
+            answer(
+                    exchange,
+                    200,
+                    new JsonObject()
+                            .put("id_token", signed(identity, lastAsked.get("nonce")))
+                            .put("access_token", access.isEmpty() ? "for the provider alone" : signed(access, null)));
+        } else {
+            answer(
+                    exchange,
+                    401,
+                    new JsonObject().put("error", "invalid_client").put("error_description", "Bad\nsecret"));
+        }
+    }
+
+    private String signed(Map<String, Object> says, String nonce) throws IOException {
+        JWTClaimsSet.Builder claims = new JWTClaimsSet.Builder()
+                .issuer(description.getString("issuer"))
+                .audience(nonce == null ? "account" : CLIENT)
+                .subject("1")
+                .issueTime(new Date())
+                .expirationTime(Date.from(Instant.now().plusSeconds(600)))
+                .claim("nonce", nonce);
+        says.forEach(claims::claim);
+        SignedJWT token = new SignedJWT(
+                new JWSHeader.Builder(JWSAlgorithm.RS256).keyID(key.getKeyID()).build(), claims.build());
+        try {
+            token.sign(new RSASSASigner(key));
+            return token.serialize();
+        } catch (JOSEException e) {
+            throw new IOException(e);
+        }
+    }
+
+    private void groups(HttpExchange exchange) throws IOException {
+        boolean known = exchange.getRequestMethod().equals("POST")
+                && exchange.getRequestHeaders().getFirst("Authorization").equals("Bearer for the provider alone");
+        answer(exchange, known ? 200 : 403, new JsonObject().put("value", new JsonArray(manyGroups)));
+    }
+
+    /** Lets somebody in who was sent to this address, and gives what was asked for. */
+    public Map<String, String> visit(String address) {
+        lastAsked.clear();
+        lastAsked.putAll(form(address.substring(address.indexOf('?') + 1)));
+        return lastAsked;
+    }
+
+    @Override
+    public void close() {
+        server.stop(0);
+        later.shutdownNow();
+    }
+}

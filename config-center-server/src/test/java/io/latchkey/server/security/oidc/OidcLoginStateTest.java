@@ -1,0 +1,26 @@
+package io.latchkey.server.security.oidc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.security.SecureRandom;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** What a browser keeps between leaving for the provider and coming back. */
+class OidcLoginStateTest {
+    private static final SecureRandom RANDOM = new SecureRandom();
+
+    @Test
+    @Tag("access-15")
+    void it_counts_in_time_and_for_those_who_share_the_secret() {
+        OidcProvider.SignInState state = OidcProvider.SignInState.make(RANDOM, 1_000);
+        String sealed = state.seal("of all servers", RANDOM);
+        assertThat(OidcProvider.SignInState.open(sealed, "of all servers", 999)).isEqualTo(state);
+        assertThat(OidcProvider.SignInState.open(sealed, "of all servers", 1_000))
+                .as("late")
+                .isNull();
+        assertThat(OidcProvider.SignInState.open(sealed, "of others", 0)).isNull();
+        assertThat(OidcProvider.SignInState.open(sealed.substring(1), "of all servers", 0))
+                .isNull();
+    }
+}

@@ -1,0 +1,159 @@
+package io.latchkey.server.zk;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.latchkey.protocol.ErrorCode;
+import io.latchkey.protocol.OpCode;
+import io.latchkey.server.security.authz.ClientPortAuthorizer;
+import io.latchkey.server.security.authz.PermissionTable;
+import io.latchkey.server.security.authz.TokenFormat;
+import io.latchkey.zab.runtime.ZabServer.ReplyTo;
+import io.latchkey.zab.tree.Acl;
+import io.latchkey.zab.tree.CreateMode;
+import io.latchkey.zab.tree.Request;
+import io.latchkey.zab.tree.Submission;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.SecureRandom;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.apache.zookeeper.MultiOperationRecord;
+import org.apache.zookeeper.Op;
+import org.apache.zookeeper.proto.AuthPacket;
+import org.apache.zookeeper.proto.ReconfigRequest;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Everybody sends every request of the client port, and gets what {@code docs/run/security.md} says. */
+@Tag("access-28")
+class ClientPortPermissionsTest {
+    private static final SecureRandom RANDOM = new SecureRandom();
+    private static final String VIEWER = "\"read config:\",\"read lock:\",\"read path:/\",\"read server\"";
+    private static final String OTHERS =
+            "\"read billing/\",\"write billing/\",\"administer billing/\",\"lock billing/\"";
+
+    private static TestNode node;
+
+    @BeforeAll
+    static void start() throws Exception {
+        node = TestNode.start(List.of(new ClientPortAuthorizer()));
+        for (String folder :
+                List.of("/config/orders", "/config/orders/pool.max", "/locks/orders", "/locks/orders/17")) {
+            create(folder, "ours");
+        }
+        for (String folder : List.of("", "/users", "/roles", "/tokens")) {
+            create("/latchkey/access" + folder, "");
+        }
+        create("/latchkey/access/roles/anonymous", "{\"rules\":[]}");
+        create("/latchkey/access/users/root", "{\"roles\":[\"admin\"]}");
+    }
+
+    @AfterAll
+    static void stop() {
+        node.close();
+    }
+
+    private static void create(String path, String data) {
+        Request create =
+                new Request.Create(path, data.getBytes(StandardCharsets.UTF_8), Acl.OPEN, CreateMode.PERSISTENT);
+        assertThat(node.engine().submit(Submission.ofServer(create), new ReplyTo(batch -> {}, path)))
+                .isTrue();
+    }
+
+    /** The text of a new token with these rules. */
+    private static String token(String rules) {
+        TokenFormat token = TokenFormat.make(RANDOM);
+        create("/latchkey/access/roles/of-" + token.id(), "{\"rules\":[" + rules + "]}");
+        create(
+                "/latchkey/access/tokens/" + token.id(),
+                "{\"hash\":\"" + TokenFormat.hash(token.text()) + "\",\"roles\":[\"of-" + token.id() + "\"]}");
+        return token.text();
+    }
+
+    @Test
+    void each_request_takes_what_the_manual_says() throws Exception {
+        TreeSet<String> described = new TreeSet<>();
+        String viewer = token(VIEWER);
+        String other = token(OTHERS);
+        for (PermissionTable.Line line : PermissionTable.read()) {
+            String right = token("\"" + line.rule() + "\"");
+            for (String request : line.byClientPort()) {
+                described.add(request);
+                OpCode op = OpCode.valueOf(request.replaceAll("([A-Z])", "_$1").toUpperCase(Locale.ROOT));
+                boolean free = line.rule().isEmpty();
+                assertThat(isRefused(op, null)).as("%s by nobody", request).isEqualTo(!free);
+                assertThat(isRefused(op, other))
+                        .as("%s by another team", request)
+                        .isEqualTo(!free);
+                assertThat(isRefused(op, viewer))
+                        .as("%s by a viewer", request)
+                        .isEqualTo(!free && !line.rule().startsWith("read"));
+                assertThat(!free && isRefused(op, right))
+                        .as("%s by who may %s", request, line.rule())
+                        .isFalse();
+            }
+        }
+        assertThat(described)
+                .isEqualTo(Arrays.stream(OpCode.values())
+                        .map(ClientPortPermissionsTest::name)
+                        .collect(Collectors.toCollection(TreeSet::new)));
+    }
+
+    @Test
+    void a_token_that_is_none_gets_nothing() throws Exception {
+        try (RawClient client = new RawClient(node.port())) {
+            client.connectExtended(0, 0, new byte[16], 1);
+            String revoked = TokenFormat.make(RANDOM).text();
+            assertThat(client.call(OpCode.AUTH, auth(revoked)).err()).isEqualTo(ErrorCode.AUTH_FAILED.code());
+            client.expectClosed();
+        }
+    }
+
+    /** As ZooKeeper's protocol names it. */
+    private static String name(OpCode op) {
+        return Pattern.compile("_(.)")
+                .matcher(op.name().toLowerCase(Locale.ROOT))
+                .replaceAll(found -> found.group(1).toUpperCase(Locale.ROOT));
+    }
+
+    private static AuthPacket auth(String token) {
+        return new AuthPacket(0, ClientAuthenticator.SCHEME, token.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private static boolean isRefused(OpCode op, String token) throws Exception {
+        try (RawClient client = new RawClient(node.port())) {
+            client.connectExtended(0, 0, new byte[16], 1);
+            if (token != null) {
+                assertThat(client.call(OpCode.AUTH, auth(token)).err()).isZero();
+            }
+            String path =
+                    op == OpCode.ACQUIRE || op == OpCode.TAKE_PERMITS ? "/locks/orders/17" : "/config/orders/pool.max";
+            if (op == OpCode.RECONFIG) {
+                client.send(op, new ReconfigRequest("server.9=127.0.0.1:1:2:observer", null, null, -1));
+            } else if (op == OpCode.CHECK) {
+                client.send(OpCode.MULTI, new MultiOperationRecord(List.of(Op.check(path, -1))));
+            } else {
+                client.send(op, NoPermissionsTest.ask(op, path).body());
+            }
+            RawClient.Reply reply = client.read();
+            return reply.err() == ErrorCode.NO_AUTH.code() || tellsOf(reply.body(), ErrorCode.NO_AUTH);
+        }
+    }
+
+    /** Whether a part of the answer has this error: the parts of a multi have their own. */
+    private static boolean tellsOf(byte[] body, ErrorCode error) {
+        byte[] code = ByteBuffer.allocate(Integer.BYTES).putInt(error.code()).array();
+        for (int i = 0; i + code.length <= body.length; i++) {
+            if (Arrays.equals(body, i, i + code.length, code, 0, code.length)) {
+                return true;
+            }
+        }
+        return false;
+    }
+}

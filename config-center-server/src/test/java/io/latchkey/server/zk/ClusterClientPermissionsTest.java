@@ -1,0 +1,296 @@
+package io.latchkey.server.zk;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.latchkey.client.ClientOptions;
+import io.latchkey.client.LatchkeyException;
+import io.latchkey.client.LockClient;
+import io.latchkey.client.LockLease;
+import io.latchkey.client.testing.Ports;
+import io.latchkey.client.testing.Waiting;
+import io.latchkey.protocol.ErrorCode;
+import io.latchkey.protocol.OpCode;
+import io.latchkey.server.ThreeServerTestBase;
+import io.latchkey.server.security.tls.TestCertificate;
+import io.latchkey.server.settings.Setting;
+import io.latchkey.server.settings.Settings;
+import io.vertx.core.json.JsonObject;
+import java.io.EOFException;
+import java.io.IOException;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import javax.security.auth.Subject;
+import javax.security.sasl.SaslClient;
+import org.apache.zookeeper.AddWatchMode;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.KeeperException.NoAuthException;
+import org.apache.zookeeper.Op;
+import org.apache.zookeeper.Watcher;
+import org.apache.zookeeper.ZooDefs.Ids;
+import org.apache.zookeeper.ZooDefs.Perms;
+import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.client.ZKClientConfig;
+import org.apache.zookeeper.data.ACL;
+import org.apache.zookeeper.data.Id;
+import org.apache.zookeeper.proto.AuthPacket;
+import org.apache.zookeeper.proto.GetDataRequest;
+import org.apache.zookeeper.proto.GetSASLRequest;
+import org.apache.zookeeper.proto.SetSASLResponse;
+import org.apache.zookeeper.util.SecurityUtils;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
+
+/** Clients of one server, who got their rights at another and work with clients of a third. */
+class ClusterClientPermissionsTest extends ThreeServerTestBase {
+    private static final String TOKEN = "latchkey";
+    private static final byte[] ONE = {1};
+
+    private final Map<Integer, Integer> tlsPorts = new HashMap<>();
+    private TestCertificate certificate;
+    private TestCertificate robot;
+
+    @Override
+    protected Map<Setting<?>, String> settings(int id, Path folder) throws Exception {
+        if (certificate == null) {
+            certificate = TestCertificate.make(folder, "server", "ip:127.0.0.1,dns:localhost");
+            robot = TestCertificate.make(folder, "robot", "dns:robot");
+        }
+        tlsPorts.put(id, Ports.free());
+        return Map.of(
+                Settings.HTTP_PROXIES,
+                "127.0.0.1",
+                Settings.CLIENT_TLS_PORT,
+                tlsPorts.get(id).toString(),
+                Settings.CLIENT_TLS_CERTIFICATE.file(),
+                certificate.certificate().toString(),
+                Settings.CLIENT_TLS_CERTIFICATE.key(),
+                certificate.key().toString(),
+                Settings.CLIENT_TLS_AUTHORITY.file(),
+                robot.certificate().toString(),
+                Settings.CLIENT_TLS_CLIENT_AUTH,
+                "need");
+    }
+
+    private LockClient locks(int id, JsonObject token) {
+        return LockClient.connect(ClientOptions.builder("127.0.0.1:" + clientPort(id))
+                .connectTimeout(Waiting.BOUND)
+                .sessionTimeout(Duration.ofSeconds(40))
+                .token(token.getString("token"))
+                .build());
+    }
+
+    @Test
+    @Tag("access-19")
+    @Tag("access-23")
+    void a_lock_passes_on_to_another_server_when_a_third_revokes_its_owners_token() throws Exception {
+        JsonObject owners = token("owner", "lock shop/");
+        try (LockClient owner = locks(2, owners);
+                LockClient next = locks(3, token("next", "lock shop/"))) {
+            LockLease held = owner.lock("shop/1").acquire();
+            assertThat(next.lock("shop/1").tryAcquire()).isEmpty();
+            assertThatThrownBy(() -> next.lock("billing/1").acquire())
+                    .isInstanceOf(LatchkeyException.class)
+                    .hasMessageContaining("NO_AUTH");
+            assertThat(status(1, "DELETE", ACCESS + "tokens/" + owners.getString("id"), BY_KEY))
+                    .isEqualTo(204);
+            assertThat(Waiting.get(held.lost())).isNotNull();
+            next.lock("shop/1").acquire().close();
+        }
+    }
+
+    @Test
+    @Tag("access-25")
+    @Tag("access-34")
+    @Tag("access-35")
+    void a_request_right_behind_a_sign_in_counts_and_a_transaction_counts_as_a_whole() throws Exception {
+        String token = token("writer", "read path:/", "write path:/").getString("token");
+        for (int id : ALL) {
+            String made = "/made-at-" + id;
+            String refused = "/refused-at-" + id;
+            try (ZooKeeper client = signedIn(id, "digest", "ann:wrong horse")) {
+                assertThatThrownBy(() -> client.create(made, null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT))
+                        .isInstanceOf(NoAuthException.class);
+                client.addAuthInfo(TOKEN, token.getBytes(StandardCharsets.UTF_8));
+                client.create(made, null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+                List<Op> ops = List.of(
+                        Op.create(refused, null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT),
+                        Op.setData("/latchkey/access/users/ann", ONE, -1));
+                assertThatThrownBy(() -> client.multi(ops)).isInstanceOf(NoAuthException.class);
+            }
+            int other = id % 3 + 1;
+            sync(other);
+            try (ZooKeeper client = signedIn(other, "ann")) {
+                assertThat(client.exists(made, false)).isNotNull();
+                assertThat(client.exists(refused, false)).isNull();
+            }
+        }
+    }
+
+    @Test
+    @Tag("access-26")
+    void a_watch_tells_of_changes_at_other_servers_what_one_may_read_by_then() throws Exception {
+        BlockingQueue<String> seen = new LinkedBlockingQueue<>();
+        String token = token("watcher", "read orders/seen").getString("token");
+        try (ZooKeeper watcher = signedIn(2, TOKEN, token)) {
+            Watcher watch = event -> {
+                if (event.getPath().startsWith("/config")) { // and not of their versions
+                    seen.add(event.getPath());
+                }
+            };
+            watcher.addWatch("/", watch, AddWatchMode.PERSISTENT_RECURSIVE);
+            for (String rule : List.of("read orders/seen", "read orders/later")) {
+                role("of-watcher", rule);
+                for (String key : List.of("hidden", "seen", "later")) {
+                    assertThat(status(3, "PUT", KEYS + key, BY_KEY)).isIn(200, 201);
+                }
+            }
+            assertThat(List.of(Waiting.take(seen), Waiting.take(seen)))
+                    .containsExactly("/config/orders/seen", "/config/orders/later");
+        }
+        assertThat(seen).isEmpty();
+    }
+
+    /** What comes back, without what is random. */
+    private String answer(int id, OpCode op, String path) throws IOException {
+        try (RawClient client = new RawClient(clientPort(id))) {
+            client.connectExtended(0, 0, new byte[16], 1);
+            client.send(op, NoPermissionsTest.ask(op, path).body());
+            client.send(OpCode.CLOSE_SESSION);
+            RawClient.Reply reply = client.read();
+            String body = op == OpCode.SASL ? "" : new String(reply.body(), StandardCharsets.ISO_8859_1);
+            return op + " " + reply.err() + " " + body;
+        }
+    }
+
+    @Test
+    @Tag("access-27")
+    @Tag("access-28")
+    void whichever_server_somebody_without_rights_asks_it_tells_nothing() throws Exception {
+        for (String path : List.of("/config/orders", "/latchkey/access/users")) {
+            for (OpCode op : OpCode.values()) {
+                List<String> answers = new ArrayList<>();
+                for (int id : ALL) {
+                    answers.add(answer(id, op, path));
+                }
+                assertThat(answers.stream().distinct())
+                        .singleElement()
+                        .asString()
+                        .doesNotContain("first", "ann", "pbkdf2");
+            }
+        }
+    }
+
+    @Test
+    @Tag("access-30")
+    void an_acl_that_names_a_certificate_counts_at_all_servers() throws Exception {
+        ZKClientConfig config = new ZKClientConfig();
+        config.setProperty(ZKClientConfig.SECURE_CLIENT, "true");
+        config.setProperty(ZKClientConfig.ZOOKEEPER_CLIENT_CNXN_SOCKET, "org.apache.zookeeper.ClientCnxnSocketNetty");
+        config.setProperty("zookeeper.ssl.keyStore.location", robot.store().toString());
+        config.setProperty("zookeeper.ssl.keyStore.password", TestCertificate.PASSWORD);
+        config.setProperty(
+                "zookeeper.ssl.trustStore.location", certificate.certificate().toString());
+        config.setProperty("zookeeper.ssl.trustStore.type", "PEM");
+        put(1, ACCESS + "roles/robots", new JsonObject().put("rules", List.of("read path:/", "write path:/")), BY_KEY);
+        put(1, ACCESS + "users/robot", new JsonObject().put("roles", List.of("robots")), BY_KEY);
+        // which may be asked for null
+        List<ACL> own = Collections.singletonList(new ACL(Perms.ALL, new Id("x509", "CN=robot")));
+        for (int id : ALL) {
+            sync(id);
+            try (ZooKeeper client = new ZooKeeper("127.0.0.1:" + tlsPorts.get(id), 40_000, event -> {}, config)) {
+                if (id == 1) {
+                    client.create("/of-robot", ONE, own, CreateMode.PERSISTENT);
+                }
+                client.setData("/of-robot", ONE, id - 1);
+            }
+            try (ZooKeeper other = signedIn(id, "ann")) {
+                assertThatThrownBy(() -> other.setData("/of-robot", ONE, id)).isInstanceOf(NoAuthException.class);
+            }
+        }
+    }
+
+    /** As a stock client does it, whose settings for SASL are those of the whole process. */
+    private static int signInBySasl(RawClient client, String name, String password) throws Exception {
+        Subject subject = new Subject(false, Set.of(), Set.of(name), Set.of(password));
+        ZKClientConfig config = new ZKClientConfig();
+        config.setProperty("zookeeper.fips-mode", "false");
+        SaslClient sasl = SecurityUtils.createSaslClient(
+                config, subject, "zookeeper", "zookeeper", "zk-sasl-md5", LoggerFactory.getLogger("sasl"), "Client");
+        byte[] challenge = client.call(OpCode.SASL, new GetSASLRequest(new byte[0]))
+                .as(new SetSASLResponse())
+                .getToken();
+        return client.call(OpCode.SASL, new GetSASLRequest(sasl.evaluateChallenge(challenge)))
+                .err();
+    }
+
+    @Test
+    @Tag("access-33")
+    void who_was_made_at_one_server_signs_in_at_another_at_once() throws Exception {
+        GetDataRequest read = new GetDataRequest("/config/orders/first", false);
+        for (int id : ALL) {
+            String name = "kay" + id;
+            try (RawClient bySasl = RawClient.opened(clientPort(id));
+                    RawClient byDigest = RawClient.opened(clientPort(id))) {
+                makeForSasl(name);
+                assertThat(signInBySasl(bySasl, name, PASSWORD)).isZero();
+                assertThat(bySasl.call(OpCode.GET_DATA, read).err()).isZero();
+                makeForSasl(name + "-too");
+                byte[] digest = (name + "-too:" + PASSWORD).getBytes(StandardCharsets.UTF_8);
+                assertThat(byDigest.call(OpCode.AUTH, new AuthPacket(0, "digest", digest))
+                                .err())
+                        .isZero();
+                assertThat(byDigest.call(OpCode.GET_DATA, read).err()).isZero();
+            }
+        }
+    }
+
+    private void makeForSasl(String name) {
+        assertThat(put(1, ACCESS + "users/" + name, user("viewer").put("sasl", true), BY_KEY)
+                        .statusCode())
+                .isEqualTo(200);
+    }
+
+    /** The others are closed without an answer, so that a client with the right password tries again. */
+    @Test
+    @Tag("access-11")
+    void each_server_answers_few_who_guess_passwords_by_sasl() throws Exception {
+        makeForSasl("una");
+        for (int id : ALL) {
+            int answered = 0;
+            try {
+                while (answered < 100) {
+                    try (RawClient client = RawClient.opened(clientPort(id))) {
+                        assertThat(signInBySasl(client, "una", "horse " + answered))
+                                .isEqualTo(ErrorCode.AUTH_FAILED.code());
+                        answered++;
+                    }
+                }
+            } catch (EOFException e) {
+                // from now on they wait
+            }
+            assertThat(answered).isBetween(1, 20);
+            HttpResponse<String> owner = send(
+                    id,
+                    "GET",
+                    ACCESS + "me",
+                    "",
+                    "Authorization",
+                    basic("una", PASSWORD),
+                    "X-Forwarded-For",
+                    "192.0.2.1");
+            assertThat(json(owner).getString("name")).as("from her own desk").isEqualTo("una");
+        }
+    }
+}

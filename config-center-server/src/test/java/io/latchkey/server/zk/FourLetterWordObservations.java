@@ -1,0 +1,56 @@
+package io.latchkey.server.zk;
+
+import static io.latchkey.server.zk.Observation.on;
+
+import io.latchkey.protocol.OpCode;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+
+/** Answers to four-letter words: the same lines, which differ in their numbers only. */
+final class FourLetterWordObservations {
+    private static final Pattern NUMBER = Pattern.compile("0x[0-9a-f]+|-?\\d+(\\.\\d+)?(E-?\\d+)?");
+
+    static final List<Observation> ALL = List.of(
+            word("srvr", "Zookeeper version: "),
+            word("stat", "Clients:"),
+            word("cons", "lop=EXIS"),
+            word("wchs", "Total watches:N"),
+            word("wchc", "/e"),
+            word("wchp", "/e"),
+            word("dirs", "datadir_size: N"),
+            word("ruok", "imok"),
+            word("isro", "rw"),
+            word("gtmk", "N"),
+            word("srst", "Server stats reset."),
+            word("crst", "Connection stats reset."),
+            on("a word with a line break behind it", "imok", port -> ask(port, "ruok\n")));
+
+    private FourLetterWordObservations() {}
+
+    static String ask(int port, String word) throws IOException {
+        try (RawClient client = new RawClient(port)) {
+            client.sendBytes(word.getBytes(StandardCharsets.US_ASCII));
+            return client.readText();
+        }
+    }
+
+    /** Asked while a client has an ephemeral node and a watch. Connections come in any order. */
+    private static Observation word(String word, String seen) {
+        return on(word, seen, port -> {
+            try (RawClient client = RawClient.opened(port)) {
+                client.call(
+                        OpCode.CREATE2,
+                        Requests.create("/e", Requests.EPHEMERAL).body());
+                client.call(OpCode.EXISTS, Requests.watchExists("/e").body());
+                String text = ask(port, word).replaceAll("(version: ).*", "$1");
+                return String.join(
+                        "\n",
+                        new TreeSet<>(
+                                NUMBER.matcher(text).replaceAll("N").lines().toList()));
+            }
+        });
+    }
+}

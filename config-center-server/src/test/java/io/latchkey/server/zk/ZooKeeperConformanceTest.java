@@ -1,0 +1,140 @@
+package io.latchkey.server.zk;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Single observations of the wire, made with Apache ZooKeeper and with us: the same, or different for a reason. */
+class ZooKeeperConformanceTest {
+    @TempDir
+    private static Path dir;
+
+    private static ConformanceServers servers;
+    private static String differences;
+
+    @BeforeAll
+    static void start() throws Exception {
+        servers = new ConformanceServers(dir);
+        String manual = Files.readString(Path.of("../docs/inside/wire-protocol.md"));
+        differences = manual.substring(manual.indexOf("## Differences from ZooKeeper"), manual.indexOf("## Limits"));
+    }
+
+    @AfterAll
+    static void stop() throws IOException {
+        servers.close();
+    }
+
+    static Stream<Observation> observations() {
+        return Stream.of(
+                        FourLetterWordObservations.ALL,
+                        SessionObservations.ALL,
+                        NodeObservations.ALL,
+                        WatchObservations.ALL,
+                        MultiObservations.ALL,
+                        AccessObservations.ALL,
+                        FrameObservations.ALL)
+                .flatMap(List::stream);
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("observations")
+    @Tag("access-42")
+    @Tag("access-43")
+    @Tag("access-44")
+    @Tag("access-45")
+    void seen_on_both(Observation observation) throws IOException {
+        String theirs = observation.scene().play(servers.stockPort());
+        String ours = observation.scene().play(servers.ourPort());
+        servers.sweep();
+        assertThat(theirs.substring(Math.max(0, theirs.lastIndexOf("\n  step "))))
+                .as("%s%s", observation.name(), theirs)
+                .contains(observation.seen());
+        if (observation.ours() == null) {
+            assertThat(ours).as(observation.name()).isEqualTo(theirs);
+        } else {
+            assertThat(ours).as(observation.name()).contains(observation.ours()).isNotEqualTo(theirs);
+            assertThat(differences).contains("| " + observation.reason());
+        }
+    }
+
+    @Test
+    void each_has_a_name_of_its_own() {
+        assertThat(observations().map(Observation::name))
+                .doesNotHaveDuplicates()
+                .hasSizeGreaterThanOrEqualTo(225);
+    }
+
+    @Test
+    void random_requests() throws IOException {
+        RandomRequests.compare(servers, 1);
+        servers.sweep();
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {2, 3, 4, 5, 6, 7, 8, 9, 10})
+    @Tag("long")
+    void other_random_requests(long seed) throws IOException {
+        RandomRequests.compare(servers, seed);
+        servers.sweep();
+    }
+
+    @Test
+    void what_is_used_of_a_quota() throws IOException {
+        QuotaRequests.compare(servers);
+        servers.sweep();
+    }
+
+    private static Set<String> names(String text, String end) {
+        return text.lines()
+                .filter(line -> line.contains(end))
+                .map(line -> line.substring(0, line.indexOf(end)))
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    @Test
+    void settings_have_the_same_names() throws IOException {
+        assertThat(names(FourLetterWordObservations.ask(servers.ourPort(), "conf"), "="))
+                .containsAll(names(FourLetterWordObservations.ask(servers.stockPort(), "conf"), "="));
+    }
+
+    /** {@code *} stands for anything in the names of the table. */
+    @Test
+    void names_of_mntr_are_there_or_in_the_manuals_list_of_those_that_are_not() throws IOException {
+        String manual = Files.readString(Path.of("../docs/run/monitoring.md"));
+        String table = manual.substring(manual.indexOf("| Omitted metrics |"));
+        List<Pattern> leftOut = new ArrayList<>();
+        for (String row : table.lines().takeWhile(line -> line.startsWith("|")).toList()) {
+            Matcher name = Pattern.compile("`([a-z0-9_*]+)`").matcher(row.substring(0, row.indexOf('|', 1)));
+            while (name.find()) {
+                leftOut.add(Pattern.compile(name.group(1).replace("*", ".*")));
+            }
+        }
+        Set<String> missing = names(FourLetterWordObservations.ask(servers.stockPort(), "mntr"), "\t");
+        assertThat(missing).hasSizeGreaterThan(200);
+        missing.removeAll(names(FourLetterWordObservations.ask(servers.ourPort(), "mntr"), "\t"));
+        missing.removeIf(name -> leftOut.stream().anyMatch(p -> {
+            String bare = name.substring("zk_".length());
+            String base = bare.replaceFirst("^(avg|min|max|cnt|sum|p50|p95|p99|p999)_", "");
+            return p.matcher(bare).matches() || p.matcher(base).matches();
+        }));
+        assertThat(missing).isEmpty();
+    }
+}

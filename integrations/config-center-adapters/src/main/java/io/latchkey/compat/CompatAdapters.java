@@ -1,0 +1,63 @@
+package io.latchkey.compat;
+
+import io.latchkey.compat.apollo.ApolloAdapter;
+import io.latchkey.compat.common.ConfigContentService;
+import io.latchkey.compat.common.PollingClients;
+import io.latchkey.compat.nacos.NacosAdapter;
+import io.latchkey.compat.springcloud.SpringCloudConfigAdapter;
+import io.latchkey.server.common.SharedPort;
+import io.latchkey.server.http.support.CompatAdapter;
+import io.latchkey.server.http.support.CompatConfig;
+import io.latchkey.server.http.support.Endpoint;
+import io.latchkey.server.http.support.HttpDependencies;
+import io.latchkey.server.http.support.HttpLoopContext;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The rooms that are switched on, on one event loop. */
+public final class CompatAdapters implements CompatAdapter {
+    private final List<CompatAdapter> rooms = new ArrayList<>();
+    private final ConfigContentService contents;
+
+    /** What the server finds. */
+    public static final class Found implements Provider {
+        @Override
+        public ForLoops serve(HttpDependencies dependencies) {
+            PollingClients polling =
+                    new PollingClients(dependencies.deliveries(), dependencies.ledger().watches, System::nanoTime);
+            return (vertx, loop, nacosPort) ->
+                    new CompatAdapters(vertx, loop, new ConfigContentService(vertx, loop, polling), nacosPort);
+        }
+    }
+
+    private CompatAdapters(Vertx vertx, HttpLoopContext loop, ConfigContentService contents, SharedPort nacosPort) {
+        this.contents = contents;
+        CompatConfig centers = loop.config().clientsOf();
+        centers.served().stream()
+                .sorted()
+                .map(center -> switch (center) {
+                    case SPRING_CLOUD_CONFIG -> new SpringCloudConfigAdapter(contents);
+                    case APOLLO -> new ApolloAdapter(contents, loop, centers.apolloKey());
+                    case NACOS -> new NacosAdapter(vertx, contents, loop, nacosPort);
+                })
+                .forEach(rooms::add);
+    }
+
+    @Override
+    public List<Endpoint> endpoints() {
+        return rooms.stream().flatMap(room -> room.endpoints().stream()).toList();
+    }
+
+    @Override
+    public Future<?> open() {
+        return Future.join(rooms.stream().map(CompatAdapter::open).toList())
+                .recover(problem -> Future.failedFuture(new PortClosed(problem)));
+    }
+
+    @Override
+    public Future<?> close() {
+        return Future.join(rooms.stream().map(CompatAdapter::close).toList()).onComplete(done -> contents.close());
+    }
+}

@@ -1,0 +1,482 @@
+package io.latchkey.compat.apollo;
+
+import static io.vertx.core.http.HttpMethod.GET;
+
+import io.latchkey.compat.apollo.ApolloNameResolver.Place;
+import io.latchkey.compat.common.ClientDescriptor;
+import io.latchkey.compat.common.ClientNamespaceView;
+import io.latchkey.compat.common.ConfigContentService;
+import io.latchkey.compat.common.PropertyDocument;
+import io.latchkey.server.config.ConfigKey;
+import io.latchkey.server.config.ConfigTree;
+import io.latchkey.server.http.support.ApiRequest;
+import io.latchkey.server.http.support.ApiResponse;
+import io.latchkey.server.http.support.ApolloKey;
+import io.latchkey.server.http.support.AuthenticatedCaller;
+import io.latchkey.server.http.support.CompatAdapter;
+import io.latchkey.server.http.support.Endpoint;
+import io.latchkey.server.http.support.HttpLoopContext;
+import io.latchkey.server.http.support.ProblemException;
+import io.latchkey.server.http.support.RequiredPermission;
+import io.latchkey.server.membership.MemberSpec;
+import io.latchkey.server.security.authz.AccessPolicy;
+import io.latchkey.server.security.authz.AccessStore;
+import io.latchkey.server.security.authz.Authentication;
+import io.latchkey.server.security.authz.Identity;
+import io.latchkey.server.security.authz.Resource;
+import io.latchkey.server.security.authz.Token;
+import io.latchkey.server.security.authz.TokenFormat;
+import io.latchkey.zab.core.Member;
+import io.latchkey.zab.tree.DataTree;
+import io.latchkey.zab.tree.RestoreMarker;
+import io.netty.util.NetUtil;
+import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import io.vertx.core.net.HostAndPort;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Properties;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Serves {@code apollo.meta=http://HOST:8080/apollo}. The application {@code shop} gets the namespace {@code shop} as
+ * {@code application}, and {@code shop+db} as {@code db}; a file {@code rules.yaml} is a key of that name in {@code
+ * shop+rules.yaml}. Where there is none, what {@code shop} has by that name counts: a file, or what lies below {@code
+ * db/}. {@code db} is also a namespace that all applications share.
+ */
+public final class ApolloAdapter implements CompatAdapter {
+    static final String PREFIX = "/apollo";
+
+    /** Less than the time after which a silent connection is closed, here and by most proxies. */
+    private static final long HOLD_MS = 50_000;
+
+    private static final String PLACE = "/{application}/{cluster}/{name}";
+    private static final ApiResponse NOTHING_NEW = new ApiResponse(304, Map.of(), (Buffer) null);
+
+    private final ConfigContentService contents;
+    private final HttpLoopContext loop;
+    private final @Nullable ApolloKey key;
+    private final AccessStore access = new AccessStore();
+
+    /** @param key null: once there are users, nobody can sign in as Apollo's clients do */
+    public ApolloAdapter(ConfigContentService contents, HttpLoopContext loop, @Nullable ApolloKey key) {
+        this.contents = contents;
+        this.loop = loop;
+        this.key = key;
+    }
+
+    @Override
+    public List<Endpoint> endpoints() {
+        // the signature is checked here, by the rights of the newest tree
+        return List.of(
+                of("/services/config", this::servers),
+                of("/configs" + PLACE, request -> configuration(request, found -> reply(request, found))),
+                of(
+                        "/configfiles/json" + PLACE,
+                        request -> configuration(request, found -> ApiResponse.ok(json(found)))),
+                of(
+                        "/configfiles/raw" + PLACE,
+                        request -> configuration(request, found -> TextForm.raw(request.part("name"), found))),
+                of("/configfiles" + PLACE, request -> configuration(request, TextForm::properties)),
+                of("/notifications/v2", this::notifications));
+    }
+
+    private static Endpoint of(String path, Endpoint.Action action) {
+        return Endpoint.of(GET, PREFIX + path, RequiredPermission.NOTHING, action)
+                .ignoringOthers();
+    }
+
+    private void servers(ApiRequest request) {
+        JsonArray servers = new JsonArray();
+        for (String address : addresses(request.context().request())) {
+            servers.add(new JsonObject()
+                    .put("appName", "APOLLO-CONFIGSERVICE")
+                    .put("instanceId", address)
+                    .put("homepageUrl", address + PREFIX + "/"));
+        }
+        request.answer(Future.succeededFuture(new ApiResponse(200, Map.of(), servers.toBuffer())));
+    }
+
+    /**
+     * How a client reaches the servers, as {@code http://a.example:8080}: first this one, by the name that the client
+     * has used, since that works. If the other servers use the same name for it, the client reaches them by their names
+     * too, at the same port.
+     */
+    private List<String> addresses(HttpServerRequest request) {
+        HostAndPort called = request.authority();
+        if (called == null) {
+            return List.of();
+        }
+        String scheme = loop.config().proxies().encrypted(request) ? "https://" : "http://";
+        String port = called.port() < 0 ? "" : ":" + called.port();
+        Set<String> hosts = new LinkedHashSet<>(Set.of(called.host()));
+        int self = loop.view().state().serverId();
+        for (Member member : loop.cluster().membership().of(loop.latest()).members()) {
+            if (!member.address().isEmpty()) {
+                String host = MemberSpec.of(member).peers().host();
+                hosts.add(host);
+                if (member.id() == self && !host.equalsIgnoreCase(called.host())) {
+                    return List.of(scheme + called.host() + port);
+                }
+            }
+        }
+        return hosts.stream().map(host -> scheme + host + port).toList();
+    }
+
+    // ---- who asks
+
+    private ClientDescriptor asker(ApiRequest request, DataTree tree, String application) {
+        AuthenticatedCaller visitor = request.visitor();
+        AccessPolicy rights = access.of(tree);
+        if (!rights.isOpen() && !visitor.isSignedIn()) {
+            ApolloSignature signature = ApolloSignature.of(request.context().request());
+            Authentication proof =
+                    signature == null || key == null || !signature.application().equals(application)
+                            ? null
+                            : signature.proof(rights, key, loop.wallClockMs());
+            if (proof == null) {
+                throw ProblemException.signIn(
+                        "the request must be signed with the secret printed by 'latchkey tokens create " + application
+                                + " --role service --apollo' (apollo.access-key.secret)");
+            }
+            loop.passwords().tokens().used(proof, loop.wallClockMs());
+            visitor = visitor.with(proof, rights);
+        }
+        if (!visitor.seesSomeOf(Resource.namespace(application))) {
+            throw ProblemException.notAllowed("permission denied: these credentials cannot read '" + application + "'");
+        }
+        String ip = request.query("ip");
+        String label = request.query("label");
+        return new ClientDescriptor(
+                visitor,
+                application,
+                ip != null && (NetUtil.isValidIpV4Address(ip) || NetUtil.isValidIpV6Address(ip))
+                        ? ip
+                        : visitor.address(),
+                label == null ? Map.of() : ClientDescriptor.labels(label.contains("=") ? label : "label=" + label));
+    }
+
+    private static String application(@Nullable String name) {
+        String problem = name == null ? "appId is required" : ConfigKey.namespaceProblem(name);
+        if (name == null || problem != null) {
+            throw ProblemException.badName("appId '" + name + "' is not a valid namespace name: " + problem);
+        }
+        return name;
+    }
+
+    // ---- values
+
+    /** @param form what the client gets of the values */
+    private void configuration(ApiRequest request, Function<Map<String, String>, ApiResponse> form) {
+        String application = application(request.part("application"));
+        String cluster = request.part("cluster");
+        String name = request.part("name");
+        String plain = ApolloNameResolver.plain(name);
+        List<String> own = ApolloNameResolver.namespaces(application, cluster, request.query("dataCenter"));
+        request.answer(contents.newest().compose(tree -> {
+            ClientDescriptor asker = asker(request, tree, application);
+            Map<Place, ClientNamespaceView> seen = new LinkedHashMap<>();
+            Place.of(new ConfigTree(tree), own, plain).forEach(place -> {
+                ClientNamespaceView namespace = contents.namespace(tree, place.namespace(), asker);
+                if (namespace != null && namespace.isVisible()) {
+                    seen.put(place, namespace);
+                } else if (namespace != null
+                        && place.extent() == Place.Extent.WHOLE
+                        && !own.contains(place.namespace())) {
+                    throw ProblemException.notAllowed("permission denied: these credentials cannot read '"
+                            + place.namespace() + "'"); // not the values of others in its place
+                }
+            });
+            return contents.compute(ApolloNameResolver.isFile(plain) ? List.of() : seen.values(), () -> {
+                        Map<String, String> found = find(seen, plain);
+                        if (found == null) {
+                            throw ProblemException.notFound("'" + name + "' was found neither in application '"
+                                    + application + "' nor as a public namespace");
+                        }
+                        return found;
+                    })
+                    .map(found -> {
+                        seen.values()
+                                .forEach(each -> contents.polling.holds(asker.following(each.name()), tree.zxid()));
+                        return form.apply(found);
+                    });
+        }));
+    }
+
+    /** What the first has that has something, over what is for all; null if there never was such a thing. */
+    private @Nullable Map<String, String> find(Map<Place, ClientNamespaceView> seen, String name) {
+        Map<String, String> own = Map.of();
+        Map<String, String> shared = Map.of();
+        boolean known = false;
+        for (Map.Entry<Place, ClientNamespaceView> each : seen.entrySet()) {
+            Place.Extent extent = each.getKey().extent();
+            ClientNamespaceView namespace = each.getValue();
+            known |= extent != Place.Extent.PART || had(namespace, name);
+            if (extent == Place.Extent.SHARED) {
+                shared = values(namespace, name, extent);
+            } else if (own.isEmpty()) {
+                own = values(namespace, name, extent);
+            }
+        }
+        if (own.isEmpty() && shared.isEmpty()) {
+            return known ? Map.of() : null;
+        }
+        Map<String, String> merged = new HashMap<>(shared);
+        merged.putAll(own); // of a file, all of it
+        return merged;
+    }
+
+    private Map<String, String> values(ClientNamespaceView namespace, String name, Place.Extent extent) {
+        if (ApolloNameResolver.isFile(name)) {
+            String text = namespace.text(
+                    ApolloNameResolver.spelled(name, namespace.values().keySet()));
+            return text == null ? Map.of() : Map.of("content", text);
+        } else if (extent == Place.Extent.PART) {
+            return contents.below(
+                    namespace,
+                    ApolloNameResolver.spelled(name, namespace.values().keySet()));
+        }
+        return PropertyDocument.merged(contents.documents(namespace).stream()
+                .filter(PropertyDocument::isForAll)
+                .toList());
+    }
+
+    /** Clients keep what they have at a 404: whoever deletes the last key has to be heard too. */
+    private static boolean had(ClientNamespaceView namespace, String name) {
+        return new ConfigTree(namespace.tree())
+                .deleted(namespace.name()).stream()
+                        .anyMatch(
+                                gone -> ApolloNameResolver.has(name, gone.key().key()));
+    }
+
+    private static ApiResponse reply(ApiRequest request, Map<String, String> found) {
+        String releaseKey = TokenFormat.hash(new TreeMap<>(found).toString());
+        return releaseKey.equals(request.query("releaseKey"))
+                ? NOTHING_NEW
+                : ApiResponse.ok(new JsonObject()
+                        .put("appId", request.part("application"))
+                        .put("cluster", request.part("cluster"))
+                        .put("namespaceName", request.part("name"))
+                        .put("configurations", json(found))
+                        .put("releaseKey", releaseKey));
+    }
+
+    private static JsonObject json(Map<String, String> found) {
+        return new JsonObject(new TreeMap<>(found));
+    }
+
+    // ---- changes
+
+    private void notifications(ApiRequest request) {
+        String application = application(request.query("appId"));
+        String cluster = request.query("cluster");
+        List<String> own = ApolloNameResolver.namespaces(application, cluster, request.query("dataCenter"));
+        Map<String, Long> known = ApolloNameResolver.known(request.query("notifications"));
+        request.answer(contents.newest().compose(tree -> {
+            ClientDescriptor asker = asker(request, tree, application);
+            ConfigTree center = new ConfigTree(tree);
+            Map<String, List<Place>> places = new HashMap<>();
+            Set<String> names = new HashSet<>();
+            known.keySet().forEach(asked -> {
+                List<Place> visible = Place.of(center, own, ApolloNameResolver.plain(asked)).stream()
+                        .filter(place -> asker.visitor().seesSomeOf(Resource.namespace(place.namespace())))
+                        .toList();
+                places.put(asked, visible);
+                visible.forEach(place -> names.add(place.namespace()));
+            });
+            names.forEach(name -> contents.polling.hears(asker.following(name)));
+            return contents.until(
+                            request, names, now -> !changed(now, places, known).isEmpty(), HOLD_MS)
+                    .map(now -> {
+                        Map<String, Long> changed = changed(now, places, known);
+                        return changed.isEmpty() ? NOTHING_NEW : reply(application, cluster, changed);
+                    });
+        }));
+    }
+
+    /**
+     * Of what a client knows, that which has changed since, with its last change.
+     *
+     * @param places where each lies of which it may know something
+     */
+    private Map<String, Long> changed(DataTree tree, Map<String, List<Place>> places, Map<String, Long> known) {
+        Map<String, Long> changed = new HashMap<>();
+        known.forEach((asked, since) -> {
+            List<Place> all = places.getOrDefault(asked, List.of());
+            long last = all.stream()
+                    .mapToLong(place -> contents.changedAt(tree, place.namespace()))
+                    .max()
+                    .orElse(0);
+            // other data may be there now than those that the client knows
+            boolean anew =
+                    since <= 0 ? last > 0 : last < since || (last != since && RestoreMarker.endsCopy(tree, since));
+            String name = ApolloNameResolver.plain(asked);
+            Predicate<Place> concerned = place -> contents.hasChanged(
+                    tree,
+                    place.namespace(),
+                    since,
+                    key -> place.extent() != Place.Extent.PART || ApolloNameResolver.has(name, key));
+            if (anew || (since > 0 && all.stream().anyMatch(concerned))) {
+                changed.put(asked, last);
+            }
+        });
+        return changed;
+    }
+
+    private static ApiResponse reply(String application, @Nullable String cluster, Map<String, Long> changed) {
+        JsonArray list = new JsonArray();
+        changed.forEach((name, last) -> {
+            String place = application + "+" + (cluster == null ? "default" : cluster) + "+" + name;
+            list.add(new JsonObject()
+                    .put("namespaceName", name)
+                    .put("notificationId", last)
+                    .put("messages", new JsonObject().put("details", new JsonObject().put(place, last))));
+        });
+        return new ApiResponse(200, Map.of(), list.toBuffer());
+    }
+
+    /** What a namespace has as one text, for scripts and programs without a client. */
+    private static final class TextForm {
+        private static final String TEXT = "text/plain;charset=UTF-8";
+
+        private TextForm() {}
+
+        /** As a file of properties; that of a document has one, {@code content}. */
+        static ApiResponse properties(Map<String, String> found) {
+            Properties properties = new Properties();
+            properties.putAll(found);
+            StringWriter text = new StringWriter();
+            try {
+                properties.store(text, null);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+            // without the time, which stands in a comment
+            String lines = text.toString().lines().skip(1).sorted().collect(Collectors.joining("\n", "", "\n"));
+            return reply(TEXT, found.isEmpty() ? "" : lines);
+        }
+
+        /** A document as it is, and anything else as properties. */
+        static ApiResponse raw(String name, Map<String, String> found) {
+            if (!ApolloNameResolver.isFile(name)) {
+                return properties(found);
+            }
+            String ending = name.substring(name.lastIndexOf('.') + 1).toLowerCase(Locale.ROOT);
+            String type = switch (ending) {
+                case "json" -> "application/json;charset=UTF-8";
+                case "yml", "yaml" -> "application/yaml;charset=UTF-8";
+                case "xml" -> "application/xml;charset=UTF-8";
+                default -> TEXT;
+            };
+            return reply(type, found.getOrDefault("content", ""));
+        }
+
+        private static ApiResponse reply(String type, String text) {
+            return new ApiResponse(200, Map.of("Content-Type", type), Buffer.buffer(text));
+        }
+    }
+
+    /**
+     * What a client sends to show that it knows its secret: {@code Authorization: Apollo APP:SIGNATURE}.
+     *
+     * @param signed what the signature may be of, as clients in several languages make it
+     */
+    private record ApolloSignature(String application, String signature, long timeMs, Set<String> signed) {
+        /** How far the clock of an application may be wrong. Who repeats a request in this time only reads. */
+        private static final long CLOCK_MS = TimeUnit.MINUTES.toMillis(5);
+
+        private static final Pattern FORM = Pattern.compile("(?i)Apollo ([^:]+):(\\S+)");
+        private static final Pattern TIME = Pattern.compile("\\d{1,18}");
+
+        /** Null if the request has none. */
+        static @Nullable ApolloSignature of(HttpServerRequest request) {
+            String authorization = request.getHeader("Authorization");
+            String time = request.getHeader("Timestamp");
+            Matcher form = FORM.matcher(authorization == null ? "" : authorization.strip());
+            if (!form.matches() || time == null || !TIME.matcher(time).matches()) {
+                return null;
+            }
+            String path = request.path();
+            String query = request.query() == null ? "" : "?" + request.query();
+            Set<String> signed = new LinkedHashSet<>();
+            signed.add(request.uri());
+            signed.add(decoded(path) + query); // Go
+            signed.add(withoutPrefix(path) + query); // Python
+            signed.add(decoded(withoutPrefix(path)) + query);
+            return new ApolloSignature(form.group(1), form.group(2), Long.parseLong(time), signed);
+        }
+
+        private static String decoded(String path) {
+            try {
+                return URLDecoder.decode(path.replace("+", "%2B"), StandardCharsets.UTF_8);
+            } catch (IllegalArgumentException e) {
+                return path;
+            }
+        }
+
+        private static String withoutPrefix(String path) {
+            return path.startsWith(ApolloAdapter.PREFIX) ? path.substring(ApolloAdapter.PREFIX.length()) : path;
+        }
+
+        /** Who has signed; null if no valid token of the application has this secret. */
+        @Nullable
+        Authentication proof(AccessPolicy rights, ApolloKey key, long nowMs) {
+            if (Math.abs(nowMs - timeMs) > CLOCK_MS) {
+                return null;
+            }
+            for (Token token : rights.tokens()) {
+                Identity who = Identity.token(token.id());
+                if (token.hash().equals(ApolloKey.MARK)
+                        && token.name().equals(application)
+                        && rights.isValid(who, nowMs)
+                        && isBy(key.secret(token.id()))) {
+                    return new Authentication(who, Authentication.Means.TOKEN, token.id());
+                }
+            }
+            return null;
+        }
+
+        private boolean isBy(String secret) {
+            return signed.stream()
+                    .anyMatch(text -> MessageDigest.isEqual(
+                            sign(secret, timeMs + "\n" + text).getBytes(StandardCharsets.US_ASCII),
+                            signature.getBytes(StandardCharsets.US_ASCII)));
+        }
+
+        private static String sign(String secret, String text) {
+            try {
+                Mac mac = Mac.getInstance("HmacSHA1");
+                mac.init(new SecretKeySpec(secret.getBytes(StandardCharsets.UTF_8), "HmacSHA1"));
+                return Base64.getEncoder().encodeToString(mac.doFinal(text.getBytes(StandardCharsets.UTF_8)));
+            } catch (GeneralSecurityException e) {
+                throw new IllegalStateException("HmacSHA1 is not available", e);
+            }
+        }
+    }
+}

@@ -1,0 +1,77 @@
+package io.latchkey.compat.common;
+
+import io.latchkey.server.config.ConfigKey;
+import io.latchkey.server.config.KeyChange;
+import io.latchkey.server.config.SyntaxValidator;
+import io.latchkey.server.http.support.AuthenticatedCaller;
+import io.latchkey.server.security.authz.Action;
+import io.latchkey.server.security.authz.Resource;
+import io.latchkey.zab.tree.DataTree;
+import io.latchkey.zab.tree.ZNode;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A namespace as one client has it. Any thread.
+ *
+ * @param gray what gray releases give to the client, or take away from it
+ */
+public record ClientNamespaceView(
+        DataTree tree, String name, ZNode node, AuthenticatedCaller visitor, Map<String, KeyChange> gray) {
+    /** Whether the client may know that there is something in it. */
+    public boolean isVisible() {
+        return visitor.seesSomeOf(Resource.namespace(name));
+    }
+
+    /** Whether it is what all others have who may read all of it. */
+    boolean isWhole() {
+        return gray.isEmpty() && visitor.may(Action.READ, Resource.namespace(name));
+    }
+
+    /** The keys that the client may read. */
+    public SortedMap<String, byte[]> values() {
+        SortedMap<String, byte[]> values = new TreeMap<>();
+        collect("", node, values);
+        gray.forEach((key, change) -> {
+            byte[] value = change.value();
+            if (value == null) {
+                values.remove(key);
+            } else {
+                values.put(key, value);
+            }
+        });
+        if (!visitor.may(Action.READ, Resource.namespace(name))) {
+            values.keySet().removeIf(key -> !visitor.may(Action.READ, Resource.key(name, key)));
+        }
+        return values;
+    }
+
+    /** One key; null if the client has nothing there. */
+    public byte @Nullable [] value(String key) {
+        KeyChange change = gray.get(key);
+        ZNode own = tree.node(new ConfigKey(name, key).path());
+        byte[] value = change != null ? change.value() : own == null ? null : own.data();
+        return visitor.may(Action.READ, Resource.key(name, key)) ? value : null;
+    }
+
+    /** The text of one key; null if the client has none there. */
+    public @Nullable String text(String key) {
+        byte[] value = value(key);
+        return value == null ? null : SyntaxValidator.text(value);
+    }
+
+    private static void collect(String prefix, ZNode node, SortedMap<String, byte[]> values) {
+        for (String name : node.childNames()) {
+            ZNode child = node.child(name);
+            if (child != null) {
+                byte[] value = child.data();
+                if (value != null) {
+                    values.put(prefix + name, value);
+                }
+                collect(prefix + name + "/", child, values);
+            }
+        }
+    }
+}

@@ -1,0 +1,408 @@
+package io.latchkey.compat.common;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import io.latchkey.compat.common.PropertyFileParser.MalformedFile;
+import io.latchkey.server.config.ConfigKey;
+import io.latchkey.server.config.ConfigTree;
+import io.latchkey.server.config.KeyChange;
+import io.latchkey.server.config.KeyChangeIndex;
+import io.latchkey.server.config.Release;
+import io.latchkey.server.config.ReleaseStore;
+import io.latchkey.server.config.Revision;
+import io.latchkey.server.config.SyntaxValidator;
+import io.latchkey.server.delivery.GrayOverlay;
+import io.latchkey.server.delivery.GrayReleaseStore;
+import io.latchkey.server.http.support.ApiRequest;
+import io.latchkey.server.http.support.AuthenticatedCaller;
+import io.latchkey.server.http.support.HttpLoopContext;
+import io.latchkey.server.http.support.ProblemException;
+import io.latchkey.server.http.support.RequestLimiter;
+import io.latchkey.server.replica.NotServingException;
+import io.latchkey.server.security.authz.AccessStore;
+import io.latchkey.server.security.authz.Resource;
+import io.latchkey.zab.tree.DataTree;
+import io.latchkey.zab.tree.ZNode;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The configuration as the rooms have it: content by namespace, and word of changes. Loop only. */
+public final class ConfigContentService {
+    /** If there were more, nobody looks at each. */
+    private static final int CHANGES_MAX = 1_000;
+
+    /** Answers that are remembered; clients choose what they ask for. */
+    private static final int KNOWN_MAX = 1_000;
+
+    private static final long TIDY_MS = TimeUnit.SECONDS.toMillis(15);
+
+    private final Vertx vertx;
+    private final HttpLoopContext loop;
+    private final LongPollRegistry waits;
+    private final RenderQueue rendering;
+    public final PollingClients polling;
+    private final AccessStore access = new AccessStore();
+    private final KeyChangeIndex changes = new KeyChangeIndex();
+    private final GrayReleaseStore grayReleases = new GrayReleaseStore();
+    private final KeyUnfolding reader = new KeyUnfolding();
+    /** Of whole namespaces, as those have them who may read all and get no gray release. */
+    private final Cache<ZNode, List<PropertyDocument>> whole = Caffeine.newBuilder()
+            .weakKeys()
+            .softValues()
+            .executor(Runnable::run)
+            .build();
+
+    private final Cache<byte[], String> md5s = Caffeine.newBuilder()
+            .weakKeys()
+            .softValues()
+            .executor(Runnable::run)
+            .build();
+
+    /** When namespaces have changed last, as long as nothing below this node does. */
+    private final Map<String, Long> changed = new HashMap<>();
+
+    /** Which keys have changed since; most clients know the same, and ask at once. */
+    private final Map<Since, Optional<List<String>>> changedKeys = new HashMap<>();
+
+    private @Nullable ZNode changedUnder;
+    private boolean closed;
+
+    private record Since(String namespace, long zxid) {}
+
+    /** @param polling shared by all loops */
+    public ConfigContentService(Vertx vertx, HttpLoopContext loop, PollingClients polling) {
+        this.vertx = vertx;
+        this.loop = loop;
+        this.polling = polling;
+        this.rendering = new RenderQueue(vertx, loop);
+        this.waits = new LongPollRegistry(vertx, loop.view(), loop.reads());
+        vertx.setPeriodic(TIDY_MS, ignored -> polling.tidy());
+    }
+
+    /**
+     * Answers all who wait for changes, since the server stops: a client that is cut off may take that for the end of
+     * its configuration.
+     */
+    public void close() {
+        closed = true;
+        waits.close();
+    }
+
+    /** With everything that was committed anywhere until now, so that nobody stays on an old value. */
+    public Future<DataTree> newest() {
+        return loop.awaited(() -> loop.view().state().serving())
+                .compose(serving -> loop.timed(loop.view().sync()))
+                .recover(failure -> failure instanceof NotServingException ? newest() : Future.failedFuture(failure))
+                .onSuccess(tree -> loop.reads().show(tree.zxid()));
+    }
+
+    /**
+     * As this server has it, without asking the others: for a client that has had {@link #newest} from here, and is
+     * told of all that comes after.
+     */
+    public Future<DataTree> present() {
+        return loop.view().state().serving()
+                ? loop.timed(loop.reads().tree()).onSuccess(tree -> loop.reads().show(tree.zxid()))
+                : newest();
+    }
+
+    /**
+     * The same for a client that must not get an error. While there is no leader, it gets what this server has, if that
+     * is no older than what the client has.
+     *
+     * @param known the last change that the client knows
+     */
+    public Future<DataTree> newestFor(long known) {
+        return newest().recover(failure -> loop.latest().zxid() >= known && known > 0
+                ? Future.succeededFuture(loop.latest())
+                : Future.failedFuture(failure));
+    }
+
+    /**
+     * The tree as soon as a change has made {@code over} true, or when the time is over.
+     *
+     * @param names of namespaces; those that begin so and go on with {@code -} count too
+     */
+    public Future<DataTree> until(ApiRequest request, Set<String> names, Predicate<DataTree> over, long waitMs) {
+        if (waitMs > 0) {
+            RequestLimiter.beginWaiting(request.context());
+        }
+        return shown(waits.until(end -> RequestLimiter.onOver(request.context(), end), names, over, waitMs));
+    }
+
+    /**
+     * The same for a client whom no answer waits for, without an end to the time.
+     *
+     * @param end gets what ends the wait when the client has gone
+     */
+    public Future<DataTree> until(Consumer<Runnable> end, Set<String> names, Predicate<DataTree> over) {
+        return shown(waits.until(end, names, over, LongPollRegistry.FOREVER));
+    }
+
+    private Future<DataTree> shown(Future<Void> change) {
+        return change.map(done -> {
+            DataTree tree = loop.latest();
+            loop.reads().show(tree.zxid());
+            return tree;
+        });
+    }
+
+    /** Works something out elsewhere, as it may take long; unless the server stops, and the answer must leave now. */
+    public <T> Future<T> compute(Callable<T> work) {
+        if (!closed) {
+            return vertx.executeBlocking(work, false);
+        }
+        try {
+            return Future.succeededFuture(work.call());
+        } catch (Exception e) {
+            return Future.failedFuture(e);
+        }
+    }
+
+    /** Like {@link #compute(Callable)}, for work whose memory grows with the size of these namespaces. */
+    public <T> Future<T> compute(Collection<ClientNamespaceView> namespaces, Callable<T> work) {
+        return closed ? compute(work) : rendering.render(namespaces, work);
+    }
+
+    /** The maximum total length of the values in one page of a list. */
+    public long pageBytesMax() {
+        return loop.config().limits().answerBytesMax();
+    }
+
+    /** The last transaction that has changed a namespace, also for some clients only; 0 if there is none. */
+    public long changedAt(DataTree tree, String namespace) {
+        return known(tree, namespace, () -> {
+            ReleaseStore releases = ReleaseStore.of(tree, namespace);
+            Release newest = releases.get(releases.newest());
+            ZNode node = new ConfigTree(tree).namespaceNode(namespace);
+            long begun = node == null ? 0 : Math.max(1, node.czxid()); // what was imported has no release yet
+            return Math.max(newest == null ? begun : newest.zxid(), GrayReleaseStore.changedAt(tree, namespace));
+        });
+    }
+
+    /**
+     * Whether something was published or taken back after a transaction that concerns one of these keys, or any key of
+     * a gray release. In doubt it is so.
+     */
+    public boolean hasChanged(DataTree tree, String namespace, long since, Predicate<String> concerned) {
+        return changedAt(tree, namespace) > since
+                && changedKeys(tree, namespace, since)
+                        .map(keys -> keys.stream().anyMatch(concerned))
+                        .orElse(true);
+    }
+
+    /**
+     * The keys that were changed after a transaction. Empty if that can't be told, or if a gray release has changed
+     * something.
+     */
+    public Optional<List<String>> changedKeys(DataTree tree, String namespace, long since) {
+        return changedAt(tree, namespace) < since
+                ? Optional.empty() // it was deleted
+                : changedKeys.computeIfAbsent(new Since(namespace, since), unknown -> changedKeys(tree, unknown));
+    }
+
+    private Optional<List<String>> changedKeys(DataTree tree, Since since) {
+        return GrayReleaseStore.changedAt(tree, since.namespace()) > since.zxid()
+                ? Optional.empty()
+                : changes.after(new ConfigTree(tree), since.namespace(), since.zxid(), CHANGES_MAX)
+                        .map(all ->
+                                all.stream().map(change -> change.key().key()).toList());
+    }
+
+    /** The same of an application: of the namespace with its name, and of those that go on with {@code -}. */
+    public long changedAtAny(DataTree tree, String application) {
+        return known(tree, application + "/", () -> {
+            long last = changedAt(tree, application);
+            ZNode all = tree.node("/config");
+            if (all != null) {
+                for (String namespace : all.childNames()) {
+                    if (namespace.startsWith(application + "-")) {
+                        last = Math.max(last, changedAt(tree, namespace));
+                    }
+                }
+            }
+            return last;
+        });
+    }
+
+    @SuppressWarnings("ReferenceEquality") // a node below which nothing has changed is the same object
+    private long known(DataTree tree, String name, LongSupplier look) {
+        ZNode now = tree.node("/latchkey");
+        if (now != changedUnder || changed.size() >= KNOWN_MAX || changedKeys.size() >= KNOWN_MAX) {
+            changed.clear();
+            changedKeys.clear();
+            changedUnder = now;
+        }
+        Long known = changed.get(name);
+        if (known == null) {
+            known = look.getAsLong();
+            changed.put(name, known);
+        }
+        return known;
+    }
+
+    /**
+     * Somebody who has waited, with the rights that he has now.
+     *
+     * @throws ProblemException if his sign-in has ended meanwhile
+     */
+    public ClientDescriptor renewed(ClientDescriptor asker, DataTree tree) {
+        AuthenticatedCaller before = asker.visitor();
+        AuthenticatedCaller now = before.with(access.of(tree));
+        String why = now.whyInvalid(tree);
+        if (why != null) {
+            throw ProblemException.signIn(why);
+        }
+        return new ClientDescriptor(now, asker.application(), asker.address(), asker.labels());
+    }
+
+    /** A namespace for one client, with the values that gray releases give to it; null if there is no such one. */
+    public @Nullable ClientNamespaceView namespace(DataTree tree, String name, ClientDescriptor asker) {
+        ZNode node = new ConfigTree(tree).namespaceNode(name);
+        if (node == null) {
+            return null;
+        }
+        Map<String, KeyChange> gray = new GrayOverlay(grayReleases, asker.following(name)).values(tree);
+        ClientNamespaceView seen = new ClientNamespaceView(tree, name, node, asker.visitor(), gray);
+        loop.noteRead(tree, Resource.namespace(name), seen.isVisible(), asker.visitor());
+        return seen;
+    }
+
+    /** Its properties: the files by name, then the keys that are none; each wins over those before it. Any thread. */
+    public List<PropertyDocument> documents(ClientNamespaceView namespace) {
+        return namespace.isWhole() ? whole.get(namespace.node(), unread -> read(namespace)) : read(namespace);
+    }
+
+    private List<PropertyDocument> read(ClientNamespaceView namespace) {
+        return reader.read(new ConfigTree(namespace.tree()), namespace.name(), namespace.values());
+    }
+
+    /** Its properties that lie below a folder, named as from there. Any thread. */
+    public Map<String, String> below(ClientNamespaceView namespace, String folder) {
+        String prefix = folder + "/";
+        SortedMap<String, byte[]> values = namespace.values();
+        values.keySet().removeIf(key -> !key.startsWith(prefix) && !key.equals(folder + ".properties"));
+        List<PropertyDocument> documents = reader.read(new ConfigTree(namespace.tree()), namespace.name(), values);
+        String dots = prefix.replace('/', '.');
+        Map<String, String> properties = new HashMap<>();
+        PropertyDocument.merged(
+                        documents.stream().filter(PropertyDocument::isForAll).toList())
+                .forEach((name, value) ->
+                        properties.put(name.startsWith(dots) ? name.substring(dots.length()) : name, value));
+        return properties;
+    }
+
+    /**
+     * Of a value as clients have it, who read it as a text in UTF-8. In lower-case hexadecimal digits; worked out once
+     * for each value of a tree.
+     */
+    public String md5(byte[] value) {
+        return md5s.get(value, unknown -> {
+            byte[] text = new String(unknown, StandardCharsets.UTF_8).getBytes(StandardCharsets.UTF_8);
+            try {
+                return HexFormat.of().formatHex(MessageDigest.getInstance("MD5").digest(text));
+            } catch (NoSuchAlgorithmException e) {
+                throw new IllegalStateException("MD5 is not available", e);
+            }
+        });
+    }
+
+    /**
+     * Makes properties of keys. The key {@code pool/max} is the property {@code pool.max}. A key whose name ends like a
+     * file's, as in {@code pool/sizes.yaml}, is a file: its properties lie below {@code pool}. Any thread.
+     */
+    private static final class KeyUnfolding {
+        private static final Logger log = LoggerFactory.getLogger(KeyUnfolding.class);
+        private static final Pattern ONE_LINE = Pattern.compile("([^\\r\\n]*)[\\r\\n]+");
+        /** How many earlier versions of a malformed file are looked at. */
+        private static final int BACK_MAX = 20;
+
+        /** Files that have been read, by the object that holds their value: those of a tree never change. */
+        private final Cache<byte[], List<PropertyDocument>> files = Caffeine.newBuilder()
+                .weakKeys()
+                .softValues()
+                .executor(Runnable::run)
+                .build();
+
+        /** The files by name, then the keys that are none; each wins over those before it. */
+        List<PropertyDocument> read(ConfigTree center, String namespace, SortedMap<String, byte[]> values) {
+            List<PropertyDocument> documents = new ArrayList<>();
+            Map<String, String> plain = new HashMap<>();
+            values.forEach((key, value) -> {
+                if (PropertyFileParser.isFile(key)) {
+                    documents.addAll(files.get(value, unread -> file(center, new ConfigKey(namespace, key), unread)));
+                    return;
+                }
+                String text = SyntaxValidator.text(value);
+                if (text != null && !PropertyFileParser.belongsInFile(key.replace('/', '.'))) {
+                    plain.put(key.replace('/', '.'), inOneLine(text));
+                }
+            });
+            documents.add(new PropertyDocument("", Map.copyOf(plain), null, List.of(), null));
+            return documents;
+        }
+
+        /**
+         * Without the line end that {@code echo 5s | latchkey put} leaves, and by which {@code 5s} is no time any more.
+         * Texts of several lines keep theirs.
+         */
+        private static String inOneLine(String text) {
+            Matcher line = ONE_LINE.matcher(text);
+            return line.matches() ? line.group(1) : text;
+        }
+
+        /** What a malformed file was when it last had no fault; nothing if it never was any good. */
+        private static List<PropertyDocument> file(ConfigTree center, ConfigKey key, byte[] value) {
+            try {
+                return PropertyFileParser.read(key.key(), value);
+            } catch (MalformedFile e) {
+                List<PropertyDocument> before = lastGood(center, key);
+                log.warn(
+                        "{}/{}: {}; clients of other configuration centers {}",
+                        key.namespace(),
+                        key.key(),
+                        e.getMessage(),
+                        before.isEmpty() ? "do not receive this key" : "keep the previous value");
+                return before;
+            }
+        }
+
+        private static List<PropertyDocument> lastGood(ConfigTree center, ConfigKey key) {
+            for (Revision revision :
+                    center.history(key).stream().limit(BACK_MAX).toList()) {
+                KeyChange stored = revision.hasValue() ? center.revision(key, revision.version()) : null;
+                byte[] value = stored == null ? null : stored.value();
+                if (value != null) {
+                    try {
+                        return PropertyFileParser.read(key.key(), value);
+                    } catch (MalformedFile e) {
+                        log.debug("version {} of {} is malformed too", revision.version(), key);
+                    }
+                }
+            }
+            return List.of();
+        }
+    }
+}

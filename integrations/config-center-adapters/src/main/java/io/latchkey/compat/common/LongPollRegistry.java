@@ -1,0 +1,162 @@
+package io.latchkey.compat.common;
+
+import io.latchkey.server.config.ConfigKey;
+import io.latchkey.server.config.KeyChange;
+import io.latchkey.server.delivery.GrayReleaseStore;
+import io.latchkey.server.http.support.HttpReadTracker;
+import io.latchkey.server.replica.LocalTreeView;
+import io.latchkey.server.replica.LocalTreeView.LoopObserver;
+import io.latchkey.zab.runtime.ZabServer.Committed;
+import io.latchkey.zab.runtime.ZabServer.ServerState;
+import io.latchkey.zab.tree.DataTree;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import java.util.ArrayDeque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Queue;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/** Requests that are answered when a namespace has changed. Each costs some memory, and no thread. Loop only. */
+final class LongPollRegistry implements LoopObserver {
+    static final long FOREVER = Long.MAX_VALUE;
+
+    private static final int IN_ONE_TURN = 50;
+
+    private final Vertx vertx;
+    private final LocalTreeView view;
+    private final HttpReadTracker reads;
+    /** By the names that they wait for. */
+    private final Map<String, Set<Wait>> waits = new HashMap<>();
+
+    private final Set<String> touched = new HashSet<>();
+    /** Transactions were missed, so anything may have changed. */
+    private boolean lost;
+
+    private boolean closed;
+
+    LongPollRegistry(Vertx vertx, LocalTreeView view, HttpReadTracker reads) {
+        this.vertx = vertx;
+        this.view = view;
+        this.reads = reads;
+        view.addObserver(this);
+    }
+
+    /**
+     * Completes when a change has made {@code over} true, when the time is over, when the client has gone, or when the
+     * server stops.
+     *
+     * @param end   gets what ends this when the client has gone; not called if this is over at once
+     * @param names of namespaces; those that begin so and go on with {@code -} count too
+     */
+    Future<Void> until(Consumer<Runnable> end, Set<String> names, Predicate<DataTree> over, long waitMs) {
+        view.catchUp();
+        if (closed || waitMs <= 0 || over.test(view.tree())) {
+            return Future.succeededFuture();
+        }
+        Wait wait = new Wait(Set.copyOf(names), over);
+        if (waitMs != FOREVER) {
+            wait.timer = vertx.setTimer(waitMs, late -> wait.end());
+        }
+        wait.names.forEach(name ->
+                waits.computeIfAbsent(name, first -> new LinkedHashSet<>()).add(wait));
+        reads.need();
+        end.accept(wait::end);
+        return wait.promise.future();
+    }
+
+    /** Answers all at once. */
+    void close() {
+        closed = true;
+        all().forEach(Wait::end);
+    }
+
+    /** How many wait. */
+    int count() {
+        return all().size();
+    }
+
+    private Set<Wait> all() {
+        Set<Wait> all = new LinkedHashSet<>();
+        waits.values().forEach(all::addAll);
+        return all;
+    }
+
+    @Override
+    public void beforeReply(Committed committed) {
+        if (!waits.isEmpty()) {
+            for (ConfigKey key : KeyChange.touched(committed.changes())) {
+                touched.add(key.namespace());
+            }
+            touched.addAll(GrayReleaseStore.touched(committed.changes()));
+        }
+    }
+
+    @Override
+    public void onLost() {
+        lost = true;
+    }
+
+    @Override
+    public void onCaughtUp(ServerState state) {
+        if (!state.serving() || (!lost && touched.isEmpty())) {
+            return;
+        }
+        Set<Wait> concerned = lost ? all() : new LinkedHashSet<>();
+        for (String namespace : touched) {
+            for (int end = namespace.length(); end > 0; end = namespace.lastIndexOf('-', end - 1)) {
+                concerned.addAll(waits.getOrDefault(namespace.substring(0, end), Set.of()));
+            }
+        }
+        lost = false;
+        touched.clear();
+        look(new ArrayDeque<>(concerned));
+    }
+
+    /** Some in each turn of the loop, so that others are served between them, like the one who has made the change. */
+    private void look(Queue<Wait> concerned) {
+        for (int i = 0; i < IN_ONE_TURN && !concerned.isEmpty(); i++) {
+            Wait wait = concerned.remove();
+            if (wait.over.test(view.tree())) {
+                wait.end();
+            }
+        }
+        if (!concerned.isEmpty()) {
+            vertx.runOnContext(next -> look(concerned));
+        }
+    }
+
+    private final class Wait {
+        private static final long NONE = -1;
+
+        private final Set<String> names;
+        private final Predicate<DataTree> over;
+        private final Promise<Void> promise = Promise.promise();
+        private long timer = NONE;
+
+        Wait(Set<String> names, Predicate<DataTree> over) {
+            this.names = names;
+            this.over = over;
+        }
+
+        void end() {
+            if (promise.future().isComplete()) {
+                return;
+            }
+            vertx.cancelTimer(timer);
+            for (String name : names) {
+                Set<Wait> others = waits.get(name);
+                if (others != null && others.remove(this) && others.isEmpty()) {
+                    waits.remove(name);
+                }
+            }
+            reads.release();
+            promise.complete();
+        }
+    }
+}

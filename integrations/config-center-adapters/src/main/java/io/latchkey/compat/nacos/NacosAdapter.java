@@ -1,0 +1,396 @@
+package io.latchkey.compat.nacos;
+
+import static io.vertx.core.http.HttpMethod.DELETE;
+import static io.vertx.core.http.HttpMethod.GET;
+import static io.vertx.core.http.HttpMethod.POST;
+import static io.vertx.core.http.HttpMethod.PUT;
+
+import io.latchkey.compat.common.ClientDescriptor;
+import io.latchkey.compat.common.ConfigContentService;
+import io.latchkey.server.common.SharedPort;
+import io.latchkey.server.http.support.ApiRequest;
+import io.latchkey.server.http.support.ApiResponse;
+import io.latchkey.server.http.support.AuthenticatedCaller;
+import io.latchkey.server.http.support.CompatAdapter;
+import io.latchkey.server.http.support.Endpoint;
+import io.latchkey.server.http.support.HttpLoopContext;
+import io.latchkey.server.http.support.ProblemException;
+import io.latchkey.server.http.support.RequestBodyType;
+import io.latchkey.server.http.support.RequiredPermission;
+import io.latchkey.zab.tree.DataTree;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.json.Json;
+import io.vertx.core.json.JsonObject;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Serves {@code serverAddr=HOST:8080}: clients up to version 1.4 by HTTP, later ones by gRPC. A tenant is a namespace,
+ * {@code public} if there is none; the data id of the default group is a key, and in another group it lies below the
+ * group's name.
+ */
+public final class NacosAdapter implements CompatAdapter {
+    static final String NO_NAMING = "only the Nacos configuration API is supported, not service discovery; point"
+            + " spring.cloud.nacos.discovery.server-addr to a Nacos server";
+
+    private static final String V1 = "/nacos/v1";
+    private static final String CONFIGS = V1 + "/cs/configs";
+    private static final String CONFIG_V2 = "/nacos/v2/cs/config";
+    private static final int HOLD_MS_MAX = 50_000;
+    /** The answer has to be there before the client gives up. */
+    private static final int EARLY_MS = 500;
+
+    private static final String MD5_CONDITION = "casMd5";
+
+    private final ConfigContentService contents;
+    private final NacosAuthenticator signIn;
+    private final NacosConfigService configs;
+    private final NacosLists lists;
+    private final NacosGrpcServer door;
+    private final SharedPort port;
+
+    /** @param port where clients connect that speak gRPC */
+    public NacosAdapter(Vertx vertx, ConfigContentService contents, HttpLoopContext loop, SharedPort port) {
+        this.contents = contents;
+        this.signIn = new NacosAuthenticator(loop);
+        this.configs = new NacosConfigService(contents, loop);
+        this.lists = new NacosLists(contents, signIn, configs);
+        this.door = new NacosGrpcServer(vertx, loop, contents, configs, signIn);
+        this.port = port;
+    }
+
+    @Override
+    public List<Endpoint> endpoints() {
+        List<Endpoint> endpoints = new ArrayList<>(List.of(
+                of(GET, CONFIGS, this::readOrList, RequestBodyType.NONE),
+                of(
+                        POST,
+                        CONFIGS,
+                        request -> request.answer(publish(request).map(NacosAdapter::published)),
+                        RequestBodyType.FORM),
+                of(
+                        DELETE,
+                        CONFIGS,
+                        request -> request.answer(remove(request).map(NacosAdapter::plain)),
+                        RequestBodyType.NONE),
+                of(GET, CONFIG_V2, this::readCoded, RequestBodyType.NONE),
+                of(
+                        POST,
+                        CONFIG_V2,
+                        request -> request.answer(NacosLists.coded(publish(request), true)),
+                        RequestBodyType.FORM),
+                of(
+                        DELETE,
+                        CONFIG_V2,
+                        request -> request.answer(NacosLists.coded(remove(request), true)),
+                        RequestBodyType.NONE),
+                of(POST, CONFIGS + "/listener", this::listen, RequestBodyType.FORM),
+                of(POST, V1 + "/auth/users/login", this::logIn, RequestBodyType.FORM),
+                of(POST, V1 + "/auth/login", this::logIn, RequestBodyType.FORM),
+                of(POST, "/nacos/v3/auth/user/login", this::logIn, RequestBodyType.FORM)));
+        endpoints.addAll(lists.endpoints());
+        for (HttpMethod method : List.of(GET, POST, PUT, DELETE)) {
+            endpoints.add(of(method, V1 + "/ns/{key}", NacosAdapter::refuseNaming, RequestBodyType.NONE));
+        }
+        return endpoints;
+    }
+
+    @Override
+    public Future<?> open() {
+        return door.open(port);
+    }
+
+    @Override
+    public Future<?> close() {
+        return door.close();
+    }
+
+    /** Who may do what is checked here, since these clients sign in by parameters. */
+    private static Endpoint of(HttpMethod method, String path, Endpoint.Action action, RequestBodyType content) {
+        return Endpoint.of(method, path, RequiredPermission.NOTHING, action)
+                .taking(content)
+                .ignoringOthers();
+    }
+
+    private static void refuseNaming(ApiRequest request) {
+        throw ProblemException.notFound(NO_NAMING);
+    }
+
+    /** From the query or from a form; empty if it is missing. */
+    static String parameter(ApiRequest request, String name) {
+        String value = request.query(name);
+        return Objects.requireNonNullElse(
+                value == null ? request.context().request().getFormAttribute(name) : value, "");
+    }
+
+    static NacosKey key(ApiRequest request) {
+        String tenant = parameter(request, "tenant");
+        return new NacosKey(
+                parameter(request, "dataId"),
+                parameter(request, "group"),
+                tenant.isEmpty() ? parameter(request, "namespaceId") : tenant);
+    }
+
+    private static ApiResponse plain(Object text) {
+        return new ApiResponse(200, Map.of("Content-Type", "text/plain;charset=UTF-8"), Buffer.buffer(text.toString()));
+    }
+
+    /** Clients of version 1 take each 200 for success, whatever the text says. */
+    private static ApiResponse published(boolean done) {
+        ApiResponse reply = plain(done);
+        return done ? reply : new ApiResponse(500, reply.headers(), reply.body());
+    }
+
+    static ClientDescriptor asker(ApiRequest request, AuthenticatedCaller visitor) {
+        String application = request.header("Client-AppName");
+        return new ClientDescriptor(
+                visitor, application == null ? "unknown" : application, visitor.address(), Map.of());
+    }
+
+    private void logIn(ApiRequest request) {
+        request.answer(signIn.signIn(
+                        parameter(request, "username"),
+                        parameter(request, "password"),
+                        request.visitor().provenance())
+                .map(token -> ApiResponse.ok(new JsonObject()
+                        .put("accessToken", token)
+                        .put("tokenTtl", NacosAuthenticator.TOKEN_SECONDS)
+                        .put("globalAdmin", false))));
+    }
+
+    private void readOrList(ApiRequest request) {
+        if (request.query("search") != null) {
+            lists.search(request);
+        } else if ("all".equals(request.query("show"))) {
+            lists.detail(request);
+        } else {
+            request.answer(found(request)
+                    .map(found -> new ApiResponse(
+                            200, headers(found, "text/plain;charset=UTF-8"), Buffer.buffer(text(found)))));
+        }
+    }
+
+    private void readCoded(ApiRequest request) {
+        Future<NacosConfigService.Found> read = found(request);
+        request.answer(NacosLists.coded(read.map(NacosAdapter::text), false)
+                .map(reply -> read.succeeded()
+                        ? new ApiResponse(reply.status(), headers(read.result(), "application/json"), reply.body())
+                        : reply));
+    }
+
+    private static String text(NacosConfigService.Found found) {
+        return new String(found.value(), StandardCharsets.UTF_8);
+    }
+
+    private static Map<String, String> headers(NacosConfigService.Found found, String type) {
+        return Map.of("Content-Type", type, "Content-MD5", found.md5(), "Config-Type", found.type());
+    }
+
+    private Future<NacosConfigService.Found> found(ApiRequest request) {
+        return contents.newest()
+                .compose(tree -> signIn.visitor(request, tree)
+                        .map(visitor -> configs.read(
+                                tree, asker(request, visitor), key(request).checked())));
+    }
+
+    // ---- changes by clients
+
+    private Future<Boolean> publish(ApiRequest request) {
+        return change(
+                request,
+                (tree, visitor) -> configs.publish(
+                        tree,
+                        visitor,
+                        new NacosConfigService.Publication(
+                                key(request).publishable(),
+                                parameter(request, "content"),
+                                Objects.requireNonNullElse(
+                                        request.header(MD5_CONDITION), parameter(request, MD5_CONDITION)),
+                                Objects.requireNonNullElse(request.header("betaIps"), "") + parameter(request, "tag"),
+                                parameter(request, "encryptedDataKey"),
+                                parameter(request, "type"))));
+    }
+
+    private Future<Boolean> remove(ApiRequest request) {
+        return change(
+                request,
+                (tree, visitor) -> configs.remove(tree, visitor, key(request).checked(), parameter(request, "tag")));
+    }
+
+    private Future<Boolean> change(
+            ApiRequest request, BiFunction<DataTree, AuthenticatedCaller, Future<Boolean>> change) {
+        return contents.newest()
+                .compose(tree -> signIn.visitor(request, tree).compose(visitor -> change.apply(tree, visitor)));
+    }
+
+    // ---- changes for clients
+
+    private void listen(ApiRequest request) {
+        List<NacosKey.Listened> listened = NacosKey.listened(parameter(request, "Listening-Configs"));
+        listened.forEach(each -> each.key().checked());
+        Set<String> names =
+                listened.stream().map(each -> each.key().namespace()).collect(Collectors.toSet());
+        long waitMs = "true".equals(request.header("Long-Pulling-Timeout-No-Hangup"))
+                ? 0
+                : waitMs(request.header("Long-Pulling-Timeout"));
+        request.answer(contents.newest()
+                .compose(tree -> signIn.visitor(request, tree).compose(visitor -> {
+                    ClientDescriptor asker = asker(request, visitor);
+                    if (changed(tree, asker, listened).isEmpty()) {
+                        names.forEach(name -> contents.polling.holds(asker.following(name), tree.zxid()));
+                    }
+                    return contents.until(
+                                    request,
+                                    names,
+                                    now -> !changed(now, asker, listened).isEmpty(),
+                                    waitMs)
+                            .map(now ->
+                                    plain(URLEncoder.encode(changed(now, asker, listened), StandardCharsets.UTF_8)));
+                })));
+    }
+
+    private static long waitMs(@Nullable String header) {
+        return header == null || !header.matches("\\d{1,8}")
+                ? 0
+                : Math.min(HOLD_MS_MAX, Math.max(0, Integer.parseInt(header) - EARLY_MS));
+    }
+
+    /** Those of which the client has another value, as it is told of them. */
+    private String changed(DataTree tree, ClientDescriptor asker, List<NacosKey.Listened> listened) {
+        return configs.changed(tree, asker, listened).stream()
+                .map(NacosKey::told)
+                .collect(Collectors.joining());
+    }
+
+    /**
+     * What pipelines, scripts and consoles ask of Nacos by HTTP, beside the clients of applications: searches and the
+     * past, in versions 1 and 2 of its API. Version 2 has {@code namespaceId} for {@code tenant}, and puts all answers
+     * into an object with a code.
+     */
+    private record NacosLists(ConfigContentService contents, NacosAuthenticator signIn, NacosConfigService configs) {
+        private static final String V1 = "/nacos/v1/cs/history";
+        private static final String V2 = "/nacos/v2/cs/history";
+
+        /** Finds what an answer is made of, on any thread. */
+        private interface Question {
+            Object answer(DataTree tree, ClientDescriptor asker);
+        }
+
+        List<Endpoint> endpoints() {
+            return List.of(
+                    of(V1, this::past),
+                    of(V1 + "/previous", request -> plain(request, change(request, ""))),
+                    of(V1 + "/configs", request -> plain(request, names(request))),
+                    of("/nacos/v2/cs/config/searchDetail", this::search),
+                    of(V2 + "/list", request -> coded(request, history(request))),
+                    of(V2, request -> coded(request, change(request, NacosAdapter.parameter(request, "nid")))),
+                    of(V2 + "/previous", request -> coded(request, change(request, ""))),
+                    of(V2 + "/configs", request -> coded(request, names(request))));
+        }
+
+        private static Endpoint of(String path, Endpoint.Action action) {
+            return Endpoint.of(GET, path, RequiredPermission.NOTHING, action).ignoringOthers();
+        }
+
+        /** The list that {@code search=accurate} or {@code search=blur} asks for. */
+        void search(ApiRequest request) {
+            NacosListResponses.Search search = new NacosListResponses.Search(
+                    NacosAdapter.parameter(request, "dataId"),
+                    NacosAdapter.parameter(request, "group"),
+                    "accurate".equals(request.query("search")),
+                    NacosAdapter.parameter(request, "config_detail"),
+                    NacosAdapter.parameter(request, "types"));
+            NacosKey place = NacosAdapter.key(request);
+            NacosListResponses.Page page = page(request);
+            plain(request, (tree, asker) -> new NacosListResponses(contents).search(tree, asker, place, search, page));
+        }
+
+        /** All about one configuration, for {@code show=all}. */
+        void detail(ApiRequest request) {
+            NacosKey key = NacosAdapter.key(request);
+            plain(
+                    request,
+                    (tree, asker) -> new NacosListResponses(contents)
+                            .detail(
+                                    tree,
+                                    asker,
+                                    key,
+                                    configs.read(tree, asker, key.checked()).value()));
+        }
+
+        private void past(ApiRequest request) {
+            plain(
+                    request,
+                    request.query("search") == null
+                            ? change(request, NacosAdapter.parameter(request, "nid"))
+                            : history(request));
+        }
+
+        private Question history(ApiRequest request) {
+            NacosKey key = NacosAdapter.key(request);
+            NacosListResponses.Page page = page(request);
+            return (tree, asker) -> new NacosListResponses(contents).history(tree, asker, key, page);
+        }
+
+        private Question change(ApiRequest request, String nid) {
+            NacosKey key = NacosAdapter.key(request);
+            return (tree, asker) -> new NacosListResponses(contents).change(tree, asker, key, nid);
+        }
+
+        private Question names(ApiRequest request) {
+            NacosKey place = NacosAdapter.key(request);
+            return (tree, asker) -> new NacosListResponses(contents).names(tree, asker, place);
+        }
+
+        private static NacosListResponses.Page page(ApiRequest request) {
+            return NacosListResponses.Page.of(
+                    NacosAdapter.parameter(request, "pageNo"), NacosAdapter.parameter(request, "pageSize"));
+        }
+
+        private Future<Object> ask(ApiRequest request, Question question) {
+            return contents.newest()
+                    .compose(tree -> signIn.visitor(request, tree)
+                            .compose(visitor -> contents.compute(
+                                    () -> question.answer(tree, NacosAdapter.asker(request, visitor)))));
+        }
+
+        private void plain(ApiRequest request, Question question) {
+            request.answer(
+                    ask(request, question).map(found -> new ApiResponse(200, Map.of(), Json.encodeToBuffer(found))));
+        }
+
+        private void coded(ApiRequest request, Question question) {
+            request.answer(coded(ask(request, question), false));
+        }
+
+        /** An answer of version 2 of the API, also if something has failed. */
+        static Future<ApiResponse> coded(Future<?> answer, boolean writing) {
+            return answer.map(data -> ApiResponse.ok(coded(0, "success", data))).recover(failure -> {
+                ProblemException problem = ProblemException.of(failure, writing);
+                JsonObject body = switch (problem.status()) {
+                    case 400 -> coded(20_002, "parameter validate error", problem.detail());
+                    case 401, 403 -> coded(10_001, "access denied", problem.detail());
+                    case 404 -> coded(20_004, "resource not found", problem.detail());
+                    case 409, 412 -> coded(20_005, "resource conflict", problem.detail());
+                    default -> coded(30_000, "server error", problem.detail());
+                };
+                return Future.succeededFuture(new ApiResponse(problem.status(), Map.of(), body));
+            });
+        }
+
+        private static JsonObject coded(int code, String message, @Nullable Object data) {
+            return new JsonObject().put("code", code).put("message", message).put("data", data);
+        }
+    }
+}

@@ -1,0 +1,119 @@
+package io.latchkey.compat.nacos;
+
+import io.latchkey.server.http.support.ApiRequest;
+import io.latchkey.server.http.support.AuthenticatedCaller;
+import io.latchkey.server.http.support.HttpAuthenticator;
+import io.latchkey.server.http.support.HttpLoopContext;
+import io.latchkey.server.http.support.ProblemException;
+import io.latchkey.server.security.account.AccessChangeException;
+import io.latchkey.server.security.account.AccessWriter;
+import io.latchkey.server.security.authz.AccessPolicy;
+import io.latchkey.server.security.authz.AccessStore;
+import io.latchkey.server.security.authz.Authentication;
+import io.latchkey.server.security.authz.LoginSession;
+import io.latchkey.server.security.authz.RequestAttribution;
+import io.latchkey.server.security.authz.TokenFormat;
+import io.latchkey.server.security.authz.User;
+import io.latchkey.zab.tree.DataTree;
+import io.vertx.core.Future;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Who sends a request of Nacos' clients: by the text that the sign-in has given, or by name and password. */
+final class NacosAuthenticator {
+    /** After this time a client signs in again. */
+    static final long TOKEN_SECONDS = TimeUnit.HOURS.toSeconds(5);
+
+    /** Longer, since clients are late. */
+    private static final long SESSION_MS = TimeUnit.HOURS.toMillis(6);
+
+    private final HttpLoopContext loop;
+    private final HttpAuthenticator credentials;
+    private final AccessStore access = new AccessStore();
+    private final AccessWriter writer;
+
+    NacosAuthenticator(HttpLoopContext loop) {
+        this.loop = loop;
+        this.credentials = new HttpAuthenticator(loop);
+        this.writer = new AccessWriter(loop.view());
+    }
+
+    /** Who sends a request by HTTP. Fails as {@link #visitor(AuthenticatedCaller, String, DataTree)}. */
+    Future<AuthenticatedCaller> visitor(ApiRequest request, DataTree tree) {
+        return visitor(
+                request.visitor(),
+                NacosAdapter.parameter(request, "accessToken"),
+                request.query("username"),
+                request.query("password"),
+                tree);
+    }
+
+    /**
+     * Fails with 403 if nobody has signed in, at which the client signs in again.
+     *
+     * @param visitor as the connection shows it
+     * @param token   that the sign-in has given; empty for none
+     */
+    Future<AuthenticatedCaller> visitor(AuthenticatedCaller visitor, String token, DataTree tree) {
+        return visitor(visitor, token, null, null, tree);
+    }
+
+    private Future<AuthenticatedCaller> visitor(
+            AuthenticatedCaller visitor,
+            String token,
+            @Nullable String name,
+            @Nullable String password,
+            DataTree tree) {
+        AccessPolicy rights = access.of(tree);
+        if (rights.isOpen() || visitor.isSignedIn()) {
+            return Future.succeededFuture(visitor);
+        }
+        Future<@Nullable Authentication> proof;
+        if (!token.isEmpty()) {
+            TokenFormat text = TokenFormat.parse(token);
+            proof = Future.succeededFuture(
+                    text == null ? AccessStore.session(tree, token, rights) : rights.proof(text, loop.wallClockMs()));
+        } else if (name != null && password != null) {
+            proof = credentials.password(name, password, visitor.address()).map(known -> known);
+        } else {
+            proof = Future.succeededFuture(null);
+        }
+        return proof.map(known -> {
+            if (known == null) {
+                throw ProblemException.notAllowed(
+                        "authentication required: use a user name and password, or an access token as the password");
+            }
+            return visitor.with(credentials.used(known), rights);
+        });
+    }
+
+    /**
+     * What the client sends from now on.
+     *
+     * @param password of the user; or the text of a token, which then stands for itself
+     */
+    Future<String> signIn(String name, String password, RequestAttribution by) {
+        loop.serving();
+        AccessPolicy rights = access.of(loop.latest());
+        TokenFormat token = TokenFormat.parse(password);
+        if (rights.isOpen()) {
+            return Future.succeededFuture("open");
+        } else if (token != null) {
+            return Future.succeededFuture(token.text());
+        }
+        String secret = TokenFormat.secret(loop.passwords().random());
+        return credentials
+                .password(name, password, by.address())
+                .compose(proof -> writer.perform(by.by(name), change -> {
+                    change.require(proof);
+                    User user = change.rights().user(name);
+                    if (user == null) {
+                        throw AccessChangeException.conflict("the user has been removed");
+                    }
+                    LoginSession session = LoginSession.of(user, loop.wallClockMs() + SESSION_MS);
+                    change.put(
+                            secret, new LoginSession(session.user(), session.passwordMark(), session.untilMs(), false));
+                }))
+                .map(tree -> secret);
+    }
+}

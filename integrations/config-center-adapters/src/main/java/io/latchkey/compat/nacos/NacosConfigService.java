@@ -1,0 +1,170 @@
+package io.latchkey.compat.nacos;
+
+import io.latchkey.compat.common.ClientDescriptor;
+import io.latchkey.compat.common.ClientNamespaceView;
+import io.latchkey.compat.common.ConfigContentService;
+import io.latchkey.server.config.ConfigKey;
+import io.latchkey.server.config.ConfigTree;
+import io.latchkey.server.config.ConfigWrite;
+import io.latchkey.server.config.ConfigWrite.Condition;
+import io.latchkey.server.config.ConfigWriteException;
+import io.latchkey.server.config.ConfigWriter;
+import io.latchkey.server.config.FormatDeclaringWrite;
+import io.latchkey.server.config.FormatSettings;
+import io.latchkey.server.config.KeyWrite;
+import io.latchkey.server.config.ValidatedWrite;
+import io.latchkey.server.config.ValueFormat;
+import io.latchkey.server.http.support.AuthenticatedCaller;
+import io.latchkey.server.http.support.HttpLoopContext;
+import io.latchkey.server.http.support.ProblemException;
+import io.latchkey.server.security.authz.Action;
+import io.latchkey.server.security.authz.Resource;
+import io.latchkey.zab.tree.DataTree;
+import io.latchkey.zab.tree.Submission.Note;
+import io.vertx.core.Future;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** What clients of Nacos read and change, whatever protocol they speak. Loop only. */
+record NacosConfigService(ConfigContentService contents, HttpLoopContext loop) {
+    /**
+     * A value as these clients get it.
+     *
+     * @param type as Nacos names formats
+     */
+    record Found(byte[] value, String md5, String type) {}
+
+    /**
+     * A value that a client publishes.
+     *
+     * @param casMd5  the MD5 of the value that it replaces; empty for any
+     * @param some    addresses or a tag of those that are to have it first; empty for all
+     * @param dataKey by which the client has encrypted it; empty for none
+     * @param type    as Nacos names formats; empty for none
+     */
+    record Publication(ConfigKey key, String content, String casMd5, String some, String dataKey, String type) {}
+
+    /** Nothing is done for everybody that a client wants for some. */
+    private static ProblemException notForSome() {
+        return ProblemException.badRequest(
+                "betaIps and tags are not supported; nothing was changed. For a gray release, use 'latchkey gray"
+                        + " start'");
+    }
+
+    private static void require(AuthenticatedCaller visitor, Action verb, ConfigKey key) {
+        if (!visitor.may(verb, Resource.key(key.namespace(), key.key()))) {
+            throw ProblemException.notAllowed("permission denied for '" + key.namespace() + "/" + key.key() + "'");
+        }
+    }
+
+    /** @throws ProblemException if there is none, or not for the asker */
+    Found read(DataTree tree, ClientDescriptor asker, ConfigKey key) {
+        Resource target = Resource.key(key.namespace(), key.key());
+        loop.noteRead(tree, target, asker.visitor().may(Action.READ, target), asker.visitor());
+        require(asker.visitor(), Action.READ, key);
+        ClientNamespaceView namespace = contents.namespace(tree, key.namespace(), asker);
+        byte[] value = namespace == null ? null : namespace.value(key.key());
+        if (value == null) {
+            throw ProblemException.notFound("'" + key.key() + "' not found in '" + key.namespace() + "'");
+        }
+        return new Found(value, contents.md5(value), type(tree, key));
+    }
+
+    /** As Nacos names it, by which clients know whether to tell their listeners of single properties. */
+    static String type(DataTree tree, ConfigKey key) {
+        ValueFormat format = FormatSettings.formatOf(tree, key);
+        boolean isPage = key.key().toLowerCase(Locale.ROOT).matches(".*\\.html?");
+        return format != ValueFormat.ANY ? format.word() : isPage ? "html" : "text";
+    }
+
+    /** Clients send no MD5 of an empty text. */
+    private boolean has(byte @Nullable [] value, String md5) {
+        boolean none = value == null || value.length == 0;
+        return (none && md5.isEmpty()) || (value != null && contents.md5(value).equals(md5));
+    }
+
+    /** Those of which the client has another value. */
+    List<NacosKey> changed(DataTree tree, ClientDescriptor asker, Collection<NacosKey.Listened> listened) {
+        Map<String, @Nullable ClientNamespaceView> namespaces = new HashMap<>();
+        List<NacosKey> changed = new ArrayList<>();
+        for (NacosKey.Listened each : listened) {
+            String name = each.key().namespace();
+            if (!namespaces.containsKey(name)) {
+                namespaces.put(name, contents.namespace(tree, name, asker));
+            }
+            ClientNamespaceView namespace = namespaces.get(name);
+            byte[] value = namespace == null ? null : namespace.value(each.key().name());
+            if (!has(value, each.md5())) {
+                changed.add(each.key());
+            }
+        }
+        return changed;
+    }
+
+    /** Gives false if another value is there than the client wants to replace. */
+    Future<Boolean> publish(DataTree tree, AuthenticatedCaller visitor, Publication wanted) {
+        byte[] value = wanted.content().getBytes(StandardCharsets.UTF_8);
+        int bytesMax = loop.config().limits().valueBytesMax();
+        if (!wanted.some().isBlank()) {
+            throw notForSome();
+        } else if (!wanted.dataKey().isBlank()) {
+            throw ProblemException.badRequest(
+                    "encryptedDataKey is not supported, so the value could not be decrypted later; nothing was changed."
+                            + " Publish it without the Nacos encryption plugin");
+        } else if (value.length == 0) {
+            throw ProblemException.badRequest("content is required");
+        } else if (value.length > bytesMax) {
+            throw ProblemException.tooLarge(
+                    "the value has " + value.length + " bytes, which exceeds the limit of " + bytesMax);
+        }
+        ConfigKey key = wanted.key();
+        require(visitor, Action.WRITE, key);
+        String known = wanted.casMd5();
+        Condition condition = Condition.NONE;
+        if (!known.isEmpty()) {
+            ConfigTree.Entry live = new ConfigTree(tree).get(key);
+            if (live == null || !contents.md5(live.value()).equals(known)) {
+                return Future.succeededFuture(false);
+            }
+            condition = Condition.version(live.newest().version());
+        }
+        ValueFormat type = ValueFormat.named(wanted.type());
+        return write(
+                visitor,
+                new FormatDeclaringWrite(
+                        new ValidatedWrite(new KeyWrite(key, value, condition), key.namespace(), null, true),
+                        key,
+                        type == null || type == ValueFormat.TEXT ? ValueFormat.ANY : type));
+    }
+
+    /**
+     * Does nothing if the key is missing.
+     *
+     * @param some a tag of those that are to lose it; empty for all
+     */
+    Future<Boolean> remove(DataTree tree, AuthenticatedCaller visitor, ConfigKey key, String some) {
+        if (!some.isBlank()) {
+            throw notForSome();
+        }
+        require(visitor, Action.WRITE, key);
+        return new ConfigTree(tree).has(key)
+                ? write(visitor, new KeyWrite(key, null, Condition.NONE))
+                : Future.succeededFuture(true);
+    }
+
+    private Future<Boolean> write(AuthenticatedCaller visitor, ConfigWrite write) {
+        Note note = new Note(visitor.isSignedIn() ? visitor.who().toString() : "", "", 0);
+        return loop.timed(new ConfigWriter(loop.view()).perform(write, note, visitor.caller()))
+                .map(done -> true)
+                .recover(failure -> failure instanceof ConfigWriteException refusal
+                                && refusal.why() == ConfigWriteException.Why.CONDITION_FAILED
+                        ? Future.succeededFuture(false)
+                        : Future.failedFuture(failure));
+    }
+}

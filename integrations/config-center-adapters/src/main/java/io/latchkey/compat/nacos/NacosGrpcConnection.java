@@ -1,0 +1,300 @@
+package io.latchkey.compat.nacos;
+
+import io.latchkey.compat.common.ClientDescriptor;
+import io.latchkey.compat.common.ConfigContentService;
+import io.latchkey.compat.nacos.NacosKey.Listened;
+import io.latchkey.server.common.BufferCharge;
+import io.latchkey.server.common.MemoryAccount;
+import io.latchkey.server.http.support.ProblemException;
+import io.latchkey.zab.tree.DataTree;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonObject;
+import io.vertx.core.streams.WriteStream;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A client that is connected: what it listens to, and the stream by which it hears that a value has changed. It then
+ * says what it has and asks for the value by itself. Loop only.
+ */
+final class NacosGrpcConnection {
+    /** A client opens another connection for each 3,000. */
+    private static final int KEYS_MAX = 10_000;
+
+    /** One listened key without its text, including a change notification that the client has not read. */
+    private static final int KEY_BYTES = 1 << 10;
+
+    private static final int UNSENT_SPARE = 16;
+
+    private final ConfigContentService contents;
+    private final NacosConfigService configs;
+    private final WriteStream<Buffer> stream;
+    final Map<String, String> labels;
+    private final Map<String, Followed> namespaces = new HashMap<>();
+    private @Nullable ClientDescriptor asker;
+    private Runnable endWait = () -> {};
+    private int keys;
+    private final MemoryAccount account;
+    private final BufferCharge charge;
+    private long keyBytes;
+    private long pushes;
+    private int unsent;
+    /** Only the last one counts. */
+    private long waits;
+
+    private boolean sentAway;
+    private boolean gone;
+
+    /** What the client listens to in one namespace. */
+    private static final class Followed {
+        private final Map<String, Listened> byName = new HashMap<>();
+        /** Of which the client was told that they have changed, and has not said yet what it has now. */
+        private final Set<String> told = new HashSet<>();
+        /** The last change that was looked at. */
+        private long changedAt;
+        /** Up to there the client has everything that concerns it. */
+        private long holds;
+    }
+
+    /** @param labels what the client says of itself */
+    NacosGrpcConnection(
+            ConfigContentService contents,
+            NacosConfigService configs,
+            MemoryAccount account,
+            WriteStream<Buffer> stream,
+            Map<String, String> labels) {
+        this.account = account;
+        this.charge = new BufferCharge(account);
+        this.contents = contents;
+        this.configs = configs;
+        this.stream = stream;
+        this.labels = Map.copyOf(labels);
+    }
+
+    /** A client that says what it is able to do waits for the same of the server before its first request. */
+    void confirmSetup() {
+        send("SetupAckRequest", new JsonObject().put("abilityTable", new JsonObject()));
+    }
+
+    /**
+     * The client listens to these from now on, and says what it has.
+     *
+     * @param tree the newest that this loop has, or a change could be missed
+     * @return those of which it has another value
+     */
+    List<NacosKey> listen(DataTree tree, ClientDescriptor who, List<Listened> listened) {
+        if (gone) {
+            return List.of();
+        }
+        long added = listened.stream().filter(each -> !follows(each.key())).count();
+        if (keys + added > KEYS_MAX) {
+            throw ProblemException.badRequest(
+                    "a connection must not listen to more than " + KEYS_MAX + " configurations");
+        }
+        long bytes = listened.stream()
+                .filter(each -> !follows(each.key()))
+                .mapToLong(NacosGrpcConnection::bytes)
+                .sum();
+        if (bytes > 0 && !account.hasRoom(bytes + account.limit() / 8)) {
+            account.rejected();
+            throw ProblemException.overloaded("the memory for subscriptions is exhausted; see 'latchkey memory'");
+        }
+        asker = who;
+        List<NacosKey> changed = configs.changed(tree, who, listened);
+        Set<NacosKey> outdated = new HashSet<>(changed);
+        boolean more = false;
+        for (Listened each : listened) {
+            NacosKey key = each.key();
+            Followed followed = namespaces.get(key.namespace());
+            if (followed == null) {
+                followed = new Followed();
+                followed.changedAt = contents.changedAt(tree, key.namespace());
+                namespaces.put(key.namespace(), followed);
+                more = true;
+            }
+            Listened before = followed.byName.put(key.name(), each);
+            keys += before == null ? 1 : 0;
+            charge(bytes(each) - (before == null ? 0 : bytes(before)));
+            if (outdated.contains(key)) {
+                followed.told.add(key.name());
+            } else {
+                followed.told.remove(key.name());
+            }
+        }
+        namespaces.forEach((name, followed) -> holds(who, name, followed, tree));
+        if (more) {
+            follow();
+        }
+        return changed;
+    }
+
+    /** Whether it listens to that already. */
+    boolean follows(NacosKey key) {
+        Followed followed = namespaces.get(key.namespace());
+        return followed != null && followed.byName.containsKey(key.name());
+    }
+
+    /** The client does not listen to these any more. */
+    void forget(List<Listened> listened) {
+        for (Listened each : listened) {
+            Followed followed = namespaces.get(each.key().namespace());
+            Listened before =
+                    followed == null ? null : followed.byName.remove(each.key().name());
+            if (followed != null && before != null) {
+                keys--;
+                charge(-bytes(before));
+                followed.told.remove(each.key().name());
+                if (followed.byName.isEmpty()) {
+                    namespaces.remove(each.key().namespace());
+                    leave(each.key().namespace());
+                }
+            }
+        }
+    }
+
+    private static long bytes(Listened listened) {
+        return KEY_BYTES + 4L * listened.toString().length();
+    }
+
+    private void charge(long bytes) {
+        keyBytes += bytes;
+        charge.resize(gone ? 0 : keyBytes);
+    }
+
+    private void leave(String namespace) {
+        if (asker != null) {
+            contents.polling.gone(asker.following(namespace));
+        }
+    }
+
+    private void holds(ClientDescriptor who, String name, Followed followed, DataTree tree) {
+        if (followed.told.isEmpty() && followed.changedAt == contents.changedAt(tree, name)) {
+            followed.holds = tree.zxid();
+            contents.polling.holds(who.following(name), tree.zxid());
+        }
+    }
+
+    /** The client has sent something, so it is still there. */
+    void lives() {
+        ClientDescriptor who = asker;
+        if (who != null) {
+            namespaces.forEach((name, followed) -> contents.polling.stays(who.following(name), followed.holds));
+        }
+    }
+
+    // ---- changes
+
+    /** Waits for the next change in any of the namespaces. */
+    private void follow() {
+        long mine = ++waits;
+        endWait.run();
+        contents.until(end -> endWait = end, Set.copyOf(namespaces.keySet()), this::hasNews)
+                .onSuccess(tree -> {
+                    if (mine == waits && hasNews(tree)) {
+                        tell(tree);
+                        if (!gone) {
+                            follow();
+                        }
+                    }
+                });
+    }
+
+    private boolean hasNews(DataTree tree) {
+        return namespaces.entrySet().stream()
+                .anyMatch(each -> contents.changedAt(tree, each.getKey()) != each.getValue().changedAt);
+    }
+
+    private void tell(DataTree tree) {
+        ClientDescriptor who;
+        try {
+            who = contents.renewed(Objects.requireNonNull(asker), tree);
+        } catch (ProblemException ended) {
+            end(); // it comes back, and has to sign in
+            return;
+        }
+        namespaces.forEach((name, followed) -> {
+            long before = followed.changedAt;
+            followed.changedAt = contents.changedAt(tree, name);
+            if (followed.changedAt != before) {
+                configs.changed(tree, who, concerned(tree, name, followed, before))
+                        .forEach(key -> push(key, followed));
+                holds(who, name, followed, tree);
+            }
+        });
+    }
+
+    /** Those that may have changed, and of which the client was not told already. */
+    private List<Listened> concerned(DataTree tree, String namespace, Followed followed, long since) {
+        Collection<Listened> some = contents.changedKeys(tree, namespace, since)
+                .<Collection<Listened>>map(names -> names.stream()
+                        .distinct()
+                        .map(followed.byName::get)
+                        .filter(Objects::nonNull)
+                        .toList())
+                .orElseGet(followed.byName::values);
+        return some.stream()
+                .filter(each -> !followed.told.contains(each.key().name()))
+                .toList();
+    }
+
+    private void push(NacosKey key, Followed followed) {
+        followed.told.add(key.name());
+        send("ConfigChangeNotifyRequest", key.json());
+    }
+
+    private void send(String type, JsonObject body) {
+        if (gone) {
+            return;
+        } else if (unsent >= keys + UNSENT_SPARE) {
+            end(); // the client does not read its notifications; it reconnects and listens again
+            return;
+        }
+        unsent++;
+        stream.write(GrpcPayload.of(type, body.put("requestId", String.valueOf(++pushes)))
+                        .write())
+                .onComplete(sent -> unsent--);
+    }
+
+    // ---- the end
+
+    /** Asks the client to go to another server. Until then it can read here, and is told of changes. */
+    void sendAway() {
+        if (!gone) {
+            sentAway = true;
+            send("ConnectResetRequest", new JsonObject());
+        }
+    }
+
+    /** Ends the stream, at which the client goes to another server. */
+    void end() {
+        if (!gone) {
+            left();
+            stream.end();
+        }
+    }
+
+    boolean isSentAway() {
+        return sentAway;
+    }
+
+    boolean hasLeft() {
+        return gone;
+    }
+
+    /** The client has gone. */
+    void left() {
+        if (!gone) {
+            gone = true;
+            charge(0);
+            waits++;
+            endWait.run();
+            namespaces.keySet().forEach(this::leave);
+        }
+    }
+}

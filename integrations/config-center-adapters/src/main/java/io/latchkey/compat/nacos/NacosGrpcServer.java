@@ -1,0 +1,498 @@
+package io.latchkey.compat.nacos;
+
+import io.latchkey.compat.common.ClientDescriptor;
+import io.latchkey.compat.common.ConfigContentService;
+import io.latchkey.compat.nacos.NacosKey.Listened;
+import io.latchkey.server.common.RateLimitedLogger;
+import io.latchkey.server.common.SharedPort;
+import io.latchkey.server.http.support.AuthenticatedCaller;
+import io.latchkey.server.http.support.ConnectionSlot;
+import io.latchkey.server.http.support.HttpAuthenticator;
+import io.latchkey.server.http.support.HttpConfig;
+import io.latchkey.server.http.support.HttpLoopContext;
+import io.latchkey.server.http.support.ProblemException;
+import io.latchkey.server.security.tls.TlsErrorFormatter;
+import io.latchkey.zab.tree.DataTree;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.Http2Settings;
+import io.vertx.core.http.HttpConnection;
+import io.vertx.core.http.HttpServer;
+import io.vertx.core.http.HttpServerOptions;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpVersion;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import io.vertx.grpc.common.GrpcStatus;
+import io.vertx.grpc.server.GrpcServer;
+import io.vertx.grpc.server.GrpcServerOptions;
+import io.vertx.grpc.server.GrpcServerRequest;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
+import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The port of clients that speak gRPC. Each has one connection, for its requests and for a stream by which it is told
+ * of changes. Loop only.
+ */
+final class NacosGrpcServer {
+    private static final String REQUEST = "Request/request";
+    private static final String STREAM = "BiRequestStream/requestBiStream";
+    private static final int STREAMS_PER_CONNECTION = 100;
+    /**
+     * What a client may send before it has to wait for a word from here, which takes long from far away; as Nacos has
+     * it.
+     */
+    private static final int WINDOW_BYTES = 1 << 20;
+
+    /** Clients give up a health check and a first request after 3 s. */
+    private static final int PATIENCE_MS = 2_000;
+    /** In this time clients have found another server, if there is one. */
+    private static final int MOVE_MS = 1_000;
+
+    /** The labels in a setup message are retained for the life of the connection. */
+    private static final int SETUP_BYTES_MAX = 8 << 10;
+
+    private final RateLimitedLogger refusals =
+            new RateLimitedLogger(LoggerFactory.getLogger(NacosGrpcServer.class), System::nanoTime);
+    private final Vertx vertx;
+    private final HttpLoopContext loop;
+    private final ConfigContentService contents;
+    private final NacosConfigService configs;
+    private final GrpcAnswers answers;
+    private final GrpcMemory memory;
+    private final Map<HttpConnection, NacosGrpcConnection> clients = new HashMap<>();
+    private @Nullable HttpServer server;
+    /** Once the server stops. */
+    private @Nullable Promise<Void> empty;
+
+    private long connections;
+    private boolean closing;
+
+    NacosGrpcServer(
+            Vertx vertx,
+            HttpLoopContext loop,
+            ConfigContentService contents,
+            NacosConfigService configs,
+            NacosAuthenticator signIn) {
+        this.vertx = vertx;
+        this.loop = loop;
+        this.contents = contents;
+        this.memory = new GrpcMemory(vertx, loop.dependencies().ledger());
+        this.configs = configs;
+        this.answers = new GrpcAnswers(loop, contents, configs, signIn, new HttpAuthenticator(loop));
+    }
+
+    Future<Void> open(SharedPort port) {
+        HttpConfig config = loop.config();
+        HttpServerOptions options = new HttpServerOptions()
+                .setInitialSettings(new Http2Settings()
+                        .setMaxConcurrentStreams(STREAMS_PER_CONNECTION)
+                        .setInitialWindowSize(WINDOW_BYTES))
+                .setHttp2ConnectionWindowSize(WINDOW_BYTES);
+        GrpcServer calls = GrpcServer.server(
+                        vertx,
+                        new GrpcServerOptions()
+                                .setMaxMessageSize(config.limits().releaseBytesMax()))
+                .callHandler(this::take);
+        HttpServer made = vertx.createHttpServer(config.on(options))
+                .exceptionHandler(this::broken)
+                .connectionHandler(connection -> connection.exceptionHandler(this::broken))
+                .requestHandler(request -> admit(request, calls));
+        server = made;
+        return made.listen(port.wanted(), config.address())
+                .onSuccess(bound -> port.opened(bound.actualPort()))
+                .mapEmpty();
+    }
+
+    /** Others than those that TLS has refused have only gone. */
+    private void broken(Throwable failure) {
+        if (failure instanceof SSLException) {
+            refusals.warn(
+                    "tls",
+                    "TLS handshake with a Nacos client failed: "
+                            + TlsErrorFormatter.text(
+                                    failure,
+                                    "; the client must set nacos.remote.client.rpc.tls.enable=true",
+                                    "; the client must trust http.tlsCertificate"));
+        }
+    }
+
+    /** Browsers can't send this to another site's port, as they could with HTTP/1.1. */
+    private void admit(HttpServerRequest request, GrpcServer calls) {
+        if (request.version() == HttpVersion.HTTP_2) {
+            if (memory.admit(request)) {
+                calls.handle(request);
+            }
+        } else {
+            refusals.warn(
+                    "http",
+                    request.remoteAddress().hostAddress() + " requested " + request.path()
+                            + " on the gRPC port; the client must use http.port");
+            request.response().setStatusCode(505).end("this port serves gRPC for Nacos 2 and later clients\n");
+        }
+    }
+
+    private void take(GrpcServerRequest<Buffer, Buffer> call) {
+        call.invalidMessageHandler(tooLong -> call.response()
+                .status(GrpcStatus.RESOURCE_EXHAUSTED)
+                .statusMessage("a message must not exceed "
+                        + loop.config().limits().releaseBytesMax() + " bytes, and a value must not exceed "
+                        + loop.config().limits().valueBytesMax() + " bytes")
+                .end());
+        switch (call.fullMethodName()) {
+            case REQUEST -> call.handler(bytes -> answer(call, bytes));
+            case STREAM -> call.handler(bytes -> hear(call, bytes));
+            default -> call.response().status(GrpcStatus.UNIMPLEMENTED).end();
+        }
+    }
+
+    // ---- single requests
+
+    private void answer(GrpcServerRequest<Buffer, Buffer> call, Buffer bytes) {
+        GrpcPayload request = read(call, bytes);
+        if (request != null) {
+            memory.serve(
+                    call,
+                    bytes.length(),
+                    request.type().equals("ConfigQueryRequest"),
+                    () -> answer(call, request).map(GrpcPayload::write),
+                    () -> GrpcAnswers.error(503, "this server is short of memory; retry later")
+                            .write());
+        }
+    }
+
+    private Future<GrpcPayload> answer(GrpcServerRequest<Buffer, Buffer> call, GrpcPayload request) {
+        HttpConnection connection = call.connection();
+        NacosGrpcConnection known = clients.get(connection);
+        NacosGrpcConnection client = known == null || known.hasLeft() ? null : known;
+        if (client != null) {
+            client.lives();
+        }
+        Future<GrpcPayload> answer = switch (request.type()) {
+            case "ServerCheckRequest" -> serving().map(yes -> checked());
+            case "HealthCheckRequest" -> serving().map(yes -> healthy(client));
+            default -> answers.answer(request, client, connection);
+        };
+        return answer.recover(late -> Future.succeededFuture(
+                GrpcAnswers.error(503, "this server has no leader or is shutting down; use another server")));
+    }
+
+    private @Nullable GrpcPayload read(GrpcServerRequest<Buffer, Buffer> call, Buffer bytes) {
+        ConnectionSlot slot = ConnectionSlot.of(call.connection());
+        if (slot != null) {
+            slot.messageDecoded(bytes.length());
+        }
+        try {
+            return GrpcPayload.read(bytes);
+        } catch (GrpcPayload.Malformed e) {
+            refusals.warn(
+                    "malformed",
+                    "malformed Nacos message from " + call.connection().remoteAddress() + ": " + e);
+            call.response().status(GrpcStatus.INVALID_ARGUMENT).end();
+            return null;
+        }
+    }
+
+    /** A client that gets an error goes to another server; so it waits while a new leader is elected. */
+    private Future<Void> serving() {
+        if (closing) {
+            return Future.failedFuture("the server is shutting down");
+        }
+        Future<Void> serving = loop.reads().until(() -> loop.view().state().serving());
+        return serving.timeout(PATIENCE_MS, TimeUnit.MILLISECONDS)
+                .onFailure(late -> loop.reads().forget(serving));
+    }
+
+    private GrpcPayload checked() {
+        return GrpcAnswers.done(
+                "ServerCheckResponse",
+                new JsonObject()
+                        .put("connectionId", loop.view().state().serverId() + "-" + ++connections)
+                        .put("supportAbilityNegotiation", true));
+    }
+
+    private static GrpcPayload healthy(@Nullable NacosGrpcConnection client) {
+        return client == null
+                ? GrpcAnswers.unknownConnection()
+                : GrpcAnswers.done("HealthCheckResponse", new JsonObject());
+    }
+
+    // ---- streams
+
+    /** The first message sets up the connection; the others say that a client has heard of a change. */
+    private void hear(GrpcServerRequest<Buffer, Buffer> call, Buffer bytes) {
+        GrpcPayload message = read(call, bytes);
+        HttpConnection connection = call.connection();
+        if (message == null || !message.type().equals("ConnectionSetupRequest") || clients.containsKey(connection)) {
+            return;
+        }
+        if (bytes.length() > SETUP_BYTES_MAX) {
+            call.response()
+                    .status(GrpcStatus.RESOURCE_EXHAUSTED)
+                    .statusMessage("a connection setup must not exceed " + SETUP_BYTES_MAX + " bytes")
+                    .end();
+            return;
+        }
+        NacosGrpcConnection client = new NacosGrpcConnection(
+                contents,
+                configs,
+                loop.dependencies().ledger().watches,
+                call.response(),
+                ConnectionLabels.of(message.body()));
+        clients.put(connection, client);
+        if (message.body().getValue("abilityTable") instanceof JsonObject) {
+            client.confirmSetup();
+        }
+        call.endHandler(ended -> client.end());
+        call.errorHandler(broken -> client.left());
+        connection.closeHandler(closed -> {
+            client.left();
+            clients.remove(connection);
+            if (empty != null && clients.isEmpty()) {
+                empty.tryComplete();
+            }
+        });
+    }
+
+    /** Sends all clients to other servers, and gives them a moment to get there while this one still serves. */
+    Future<?> close() {
+        closing = true;
+        boolean others = loop.cluster().membership().of(loop.latest()).members().size() > 1;
+        Future<Void> moved = Future.succeededFuture();
+        if (others && !clients.isEmpty()) {
+            Promise<Void> last = Promise.promise();
+            empty = last;
+            clients.values().forEach(NacosGrpcConnection::sendAway);
+            moved = last.future().timeout(MOVE_MS, TimeUnit.MILLISECONDS);
+        }
+        return moved.transform(done -> {
+            List.copyOf(clients.values()).forEach(NacosGrpcConnection::end);
+            return server == null ? Future.succeededFuture() : server.close();
+        });
+    }
+
+    /** What a client says of itself when it connects, so that gray releases can be for some clients only. */
+    private static final class ConnectionLabels {
+        /** Clients put it before the labels that their application has set by {@code nacos.app.conn.labels}. */
+        private static final String OF_APPLICATION = "app_";
+
+        private ConnectionLabels() {}
+
+        /** Those of the application go by the names that it has given them, and count before the client's own. */
+        static Map<String, String> of(JsonObject setup) {
+            Map<String, String> labels = new HashMap<>();
+            if (setup.getValue("labels") instanceof JsonObject sent) {
+                sent.forEach(label -> {
+                    if (label.getValue() instanceof String value && !value.isEmpty()) {
+                        if (label.getKey().startsWith(OF_APPLICATION)) {
+                            labels.put(label.getKey().substring(OF_APPLICATION.length()), value);
+                        } else {
+                            labels.putIfAbsent(label.getKey(), value);
+                        }
+                    }
+                });
+            }
+            return labels;
+        }
+    }
+
+    /** Answers what clients ask that speak gRPC. Loop only. */
+    private record GrpcAnswers(
+            HttpLoopContext loop,
+            ConfigContentService contents,
+            NacosConfigService configs,
+            NacosAuthenticator signIn,
+            HttpAuthenticator credentials) {
+        private static final String RESULT = "resultCode";
+        private static final int DONE = 200;
+        private static final int FAILED = 500;
+        /** As clients know them; others they only log. */
+        private static final int NO_SUCH_VALUE = 300;
+
+        private static final int NO_SUCH_CONNECTION = 301;
+        private static final int NO_SUCH_REQUEST = 302;
+        private static final int NOT_ALLOWED = 403;
+        private static final int CONFLICT = 409;
+        private static final int STOPS = 503;
+
+        /** A request, with the connection by which it has come. */
+        private record Asked(GrpcPayload request, NacosGrpcConnection client, HttpConnection connection) {
+            JsonObject body() {
+                return request.body();
+            }
+
+            List<Listened> listened() {
+                List<Listened> listened = new ArrayList<>();
+                if (body().getValue("configListenContexts") instanceof JsonArray all) {
+                    for (Object each : all) {
+                        if (each instanceof JsonObject one) {
+                            listened.add(new Listened(NacosKey.of(one), GrpcPayload.text(one, "md5")));
+                        }
+                    }
+                }
+                return listened;
+            }
+
+            /**
+             * Whether the client asks since it was told of a change, and will be told if something is missing here yet.
+             */
+            boolean isTold() {
+                return switch (request.type()) {
+                    case "ConfigBatchListenRequest" -> listened().stream().allMatch(each -> client.follows(each.key()));
+                    case "ConfigQueryRequest" ->
+                        "true".equals(request.headers().get("notify")) && client.follows(NacosKey.of(body()));
+                    default -> false;
+                };
+            }
+        }
+
+        /** @param client null if the connection was not set up; then the client makes another one */
+        Future<GrpcPayload> answer(
+                GrpcPayload request, @Nullable NacosGrpcConnection client, HttpConnection connection) {
+            if (client == null) {
+                return Future.succeededFuture(unknownConnection());
+            }
+            Asked asked = new Asked(request, client, connection);
+            return switch (request.type()) {
+                case "ConfigQueryRequest" -> reply(asked, "ConfigQueryResponse", this::read);
+                case "ConfigBatchListenRequest" -> reply(asked, "ConfigChangeBatchListenResponse", this::listen);
+                case "ConfigPublishRequest" -> reply(asked, "ConfigPublishResponse", this::publish);
+                case "ConfigRemoveRequest" -> reply(asked, "ConfigRemoveResponse", this::remove);
+                default -> Future.succeededFuture(unknown(request));
+            };
+        }
+
+        static GrpcPayload done(String type, JsonObject body) {
+            return whole(type, body.put(RESULT, DONE));
+        }
+
+        /** At which a client turns to another server, or gives up. */
+        static GrpcPayload error(int code, String message) {
+            return whole("ErrorResponse", failed(code, message));
+        }
+
+        /** Some clients look at the one, some at the other. */
+        private static GrpcPayload whole(String type, JsonObject body) {
+            return GrpcPayload.of(
+                    type,
+                    body.put("success", body.getInteger(RESULT) == DONE)
+                            .put("errorCode", body.getInteger("errorCode", 0)));
+        }
+
+        /** At which a client makes a new one. */
+        static GrpcPayload unknownConnection() {
+            return error(NO_SUCH_CONNECTION, "this connection was not set up");
+        }
+
+        private static JsonObject failed(int code, String message) {
+            return new JsonObject().put(RESULT, FAILED).put("errorCode", code).put("message", message);
+        }
+
+        private static GrpcPayload unknown(GrpcPayload request) {
+            return error(
+                    NO_SUCH_REQUEST,
+                    "naming".equals(request.body().getValue("module"))
+                            ? NacosAdapter.NO_NAMING
+                            : "unsupported request type " + request.type());
+        }
+
+        private Future<GrpcPayload> reply(
+                Asked asked, String type, BiFunction<Asked, Present, Future<JsonObject>> action) {
+            return Future.succeededFuture()
+                    .compose(begun -> asked.isTold() ? contents.present() : contents.newest())
+                    .compose(tree -> asker(asked, tree).compose(asker -> action.apply(asked, new Present(tree, asker))))
+                    .recover(failure -> Future.succeededFuture(refused(failure, type.startsWith("ConfigQ"))))
+                    .map(body -> whole(type, body.put("requestId", asked.body().getValue("requestId"))));
+        }
+
+        /** The newest tree, and who asks. */
+        private record Present(DataTree tree, ClientDescriptor asker) {}
+
+        private Future<ClientDescriptor> asker(Asked asked, DataTree tree) {
+            Map<String, String> headers = asked.request().headers();
+            AuthenticatedCaller visitor = credentials.of(asked.connection());
+            return signIn.visitor(visitor, headers.getOrDefault("accessToken", ""), tree)
+                    .map(known -> new ClientDescriptor(
+                            known,
+                            headers.getOrDefault("Client-AppName", "unknown"),
+                            known.address(),
+                            asked.client().labels));
+        }
+
+        private static JsonObject refused(Throwable failure, boolean reading) {
+            ProblemException problem = ProblemException.of(failure, !reading);
+            int code = switch (problem.status()) {
+                case 401, 403 -> NOT_ALLOWED;
+                case 404 -> reading ? NO_SUCH_VALUE : problem.status();
+                default -> problem.status();
+            };
+            return failed(code, problem.detail());
+        }
+
+        private Future<JsonObject> read(Asked asked, Present now) {
+            NacosConfigService.Found found = configs.read(
+                    now.tree(), now.asker(), NacosKey.of(asked.body()).checked());
+            return Future.succeededFuture(new JsonObject()
+                    .put(RESULT, DONE)
+                    .put("content", new String(found.value(), StandardCharsets.UTF_8))
+                    .put("md5", found.md5())
+                    .put("contentType", found.type()));
+        }
+
+        private Future<JsonObject> publish(Asked asked, Present now) {
+            JsonObject body = asked.body();
+            JsonObject more = body.getValue("additionMap") instanceof JsonObject given ? given : new JsonObject();
+            return configs.publish(
+                            now.tree(),
+                            now.asker().visitor(),
+                            new NacosConfigService.Publication(
+                                    NacosKey.of(body).publishable(),
+                                    GrpcPayload.text(body, "content"),
+                                    GrpcPayload.text(body, "casMd5"),
+                                    GrpcPayload.text(more, "betaIps") + GrpcPayload.text(more, "tag"),
+                                    GrpcPayload.text(more, "encryptedDataKey"),
+                                    GrpcPayload.text(more, "type")))
+                    .map(done -> done
+                            ? new JsonObject().put(RESULT, DONE)
+                            : failed(CONFLICT, "casMd5 does not match the current value; read it again and retry"));
+        }
+
+        private Future<JsonObject> remove(Asked asked, Present now) {
+            return configs.remove(
+                            now.tree(),
+                            now.asker().visitor(),
+                            NacosKey.of(asked.body()).checked(),
+                            GrpcPayload.text(asked.body(), "tag"))
+                    .map(done -> new JsonObject().put(RESULT, DONE));
+        }
+
+        /**
+         * A client that was sent away may take the answer for one of the server to which it goes, and never tell that
+         * one to what it listens.
+         */
+        private Future<JsonObject> listen(Asked asked, Present now) {
+            if (asked.client().isSentAway()) {
+                return Future.succeededFuture(failed(STOPS, "this server is shutting down; retry on another server"));
+            }
+            List<Listened> listened = asked.listened();
+            JsonArray changed = new JsonArray();
+            if (!Boolean.FALSE.equals(asked.body().getValue("listen"))) {
+                listened.forEach(each -> each.key().checked());
+                asked.client().listen(loop.latest(), now.asker(), listened).forEach(key -> changed.add(key.json()));
+            } else {
+                asked.client().forget(listened);
+            }
+            return Future.succeededFuture(new JsonObject().put(RESULT, DONE).put("changedConfigs", changed));
+        }
+    }
+}

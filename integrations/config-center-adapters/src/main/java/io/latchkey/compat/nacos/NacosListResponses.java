@@ -1,0 +1,242 @@
+package io.latchkey.compat.nacos;
+
+import io.latchkey.compat.common.ClientDescriptor;
+import io.latchkey.compat.common.ClientNamespaceView;
+import io.latchkey.compat.common.ConfigContentService;
+import io.latchkey.server.config.ConfigKey;
+import io.latchkey.server.config.ConfigTree;
+import io.latchkey.server.config.KeyChange;
+import io.latchkey.server.config.Revision;
+import io.latchkey.server.http.support.ProblemException;
+import io.latchkey.server.security.authz.Action;
+import io.latchkey.server.security.authz.Resource;
+import io.latchkey.zab.tree.DataTree;
+import io.latchkey.zab.tree.ZNode;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lists of configurations, and the past of each, in the form in which Nacos' HTTP API has them. The number of a past
+ * change ({@code nid}) is the version that it made. Any thread.
+ */
+record NacosListResponses(ConfigContentService contents) {
+
+    private static final int SIZE_MAX = 500;
+    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern(
+                    "yyyy-MM-dd'T'HH:mm:ss.SSSxxx", Locale.ROOT)
+            .withZone(ZoneOffset.UTC);
+
+    /**
+     * Which part of a list is wanted.
+     *
+     * @param number 1 for the first
+     */
+    record Page(int number, int size) {
+        /** From parameters, which may be missing. */
+        static Page of(String number, String size) {
+            return new Page(positive(number, 1, Integer.MAX_VALUE), positive(size, 100, SIZE_MAX));
+        }
+
+        private static int positive(String text, int otherwise, int most) {
+            return text.matches("\\d{1,9}") && Integer.parseInt(text) > 0
+                    ? Math.min(Integer.parseInt(text), most)
+                    : otherwise;
+        }
+
+        <T> List<T> of(List<T> all) {
+            int from = (int) Math.min(all.size(), (number - 1L) * size);
+            return all.subList(from, Math.min(all.size(), from + size));
+        }
+
+        JsonObject json(int total, JsonArray items) {
+            return new JsonObject()
+                    .put("totalCount", total)
+                    .put("pageNumber", number)
+                    .put("pagesAvailable", (total + size - 1) / size)
+                    .put("pageItems", items);
+        }
+    }
+
+    /**
+     * What is looked for; what is empty matches all.
+     *
+     * @param exactly whether {@code *} is no placeholder
+     * @param content a part of the value
+     * @param types   with commas between them
+     */
+    record Search(String dataId, String group, boolean exactly, String content, String types) {
+        private boolean covers(NacosKey key) {
+            return covers(dataId, key.dataId()) && covers(group, key.group());
+        }
+
+        private boolean covers(String wanted, String name) {
+            if (wanted.isBlank() || wanted.equals(name)) {
+                return true;
+            }
+            String[] parts = wanted.split("\\*", -1);
+            if (exactly || parts.length == 1 || !name.startsWith(parts[0])) {
+                return false;
+            }
+            int at = parts[0].length();
+            for (int i = 1; i < parts.length - 1; i++) { // no regular expression: of many stars it takes for ever
+                int found = name.indexOf(parts[i], at);
+                if (found < 0) {
+                    return false;
+                }
+                at = found + parts[i].length();
+            }
+            return name.substring(at).endsWith(parts[parts.length - 1]);
+        }
+
+        private boolean coversValue(String type, String text) {
+            return (types.isBlank() || List.of(types.split(",")).contains(type))
+                    && text.contains(content.replaceAll("^\\*+|\\*+$", ""));
+        }
+    }
+
+    /** The configurations of a namespace that fit, with their values. */
+    JsonObject search(DataTree tree, ClientDescriptor asker, NacosKey place, Search search, Page page) {
+        ClientNamespaceView namespace = contents.namespace(tree, place.namespace(), asker);
+        SortedMap<String, byte[]> values = namespace == null ? new TreeMap<>() : namespace.values();
+        List<Map.Entry<String, byte[]>> found = new ArrayList<>();
+        for (Map.Entry<String, byte[]> each : values.entrySet()) {
+            NacosKey key = NacosKey.at(each.getKey(), place.tenant());
+            boolean byValue = !search.types().isBlank() || !search.content().isBlank();
+            if (key != null
+                    && search.covers(key)
+                    && (!byValue
+                            || search.coversValue(
+                                    NacosConfigService.type(tree, key.checked()),
+                                    new String(each.getValue(), StandardCharsets.UTF_8)))) {
+                found.add(each);
+            }
+        }
+        JsonArray items = new JsonArray();
+        long bytes = 0;
+        for (Map.Entry<String, byte[]> each : page.of(found)) {
+            bytes += each.getValue().length;
+            if (bytes > contents.pageBytesMax()) {
+                throw ProblemException.tooLarge(
+                        "the values of this page exceed " + contents.pageBytesMax() + " bytes; use a smaller pageSize");
+            }
+            NacosKey key = NacosKey.at(each.getKey(), place.tenant());
+            if (key != null) {
+                items.add(configuration(tree, key, each.getValue()));
+            }
+        }
+        return page.json(found.size(), items);
+    }
+
+    private JsonObject configuration(DataTree tree, NacosKey key, byte[] value) {
+        return identified(tree, key)
+                .put("content", new String(value, StandardCharsets.UTF_8))
+                .put("encryptedDataKey", "");
+    }
+
+    /** All about one configuration. */
+    JsonObject detail(DataTree tree, ClientDescriptor asker, NacosKey key, byte[] value) {
+        ConfigTree.Entry live = new ConfigTree(tree).get(key.checked());
+        List<Revision> history = new ConfigTree(tree).history(key.checked());
+        long changed = live == null ? 0 : live.newest().timeMs();
+        return configuration(tree, key, value)
+                .put("md5", contents.md5(value))
+                .put(
+                        "createTime",
+                        history.isEmpty()
+                                ? changed
+                                : history.get(history.size() - 1).timeMs())
+                .put("modifyTime", changed)
+                .put("createUser", live == null ? "" : live.newest().author())
+                .put("createIp", asker.address())
+                .put("desc", live == null ? "" : live.newest().comment());
+    }
+
+    private static JsonObject identified(DataTree tree, NacosKey key) {
+        ZNode node = tree.node(key.checked().path());
+        return key.json()
+                .put("id", Long.toString(node == null ? 0 : node.czxid()))
+                .put("appName", "")
+                .put("type", NacosConfigService.type(tree, key.checked()));
+    }
+
+    /** The names of all that the asker may read in a namespace. */
+    JsonArray names(DataTree tree, ClientDescriptor asker, NacosKey place) {
+        ClientNamespaceView namespace = contents.namespace(tree, place.namespace(), asker);
+        JsonArray names = new JsonArray();
+        for (String each :
+                namespace == null ? List.<String>of() : namespace.values().keySet()) {
+            NacosKey key = NacosKey.at(each, place.tenant());
+            if (key != null) {
+                names.add(identified(tree, key));
+            }
+        }
+        return names;
+    }
+
+    // ---- the past
+
+    /** What has happened to a configuration, the last change first. */
+    JsonObject history(DataTree tree, ClientDescriptor asker, NacosKey key, Page page) {
+        List<Revision> all = readable(tree, asker, key);
+        JsonArray items = new JsonArray();
+        page.of(all).forEach(each -> items.add(change(tree, key, each, null)));
+        return page.json(all.size(), items);
+    }
+
+    /** One change, with the value that it has replaced; of the first one, with the value that it has set. */
+    JsonObject change(DataTree tree, ClientDescriptor asker, NacosKey key, String nid) {
+        for (Revision each : readable(tree, asker, key)) {
+            if (nid.isEmpty() || nid.equals(Integer.toString(each.version()))) {
+                byte[] before = before(tree, key, each);
+                byte[] value = before == null ? value(tree, key, each.version()) : before;
+                return change(tree, key, each, value == null ? "" : new String(value, StandardCharsets.UTF_8));
+            }
+        }
+        throw ProblemException.notFound("history entry " + nid + " of '" + key.name() + "' in '" + key.namespace()
+                + "' does not exist or is no longer retained");
+    }
+
+    private static List<Revision> readable(DataTree tree, ClientDescriptor asker, NacosKey key) {
+        ConfigKey ours = key.checked();
+        if (!asker.visitor().may(Action.READ, Resource.key(ours.namespace(), ours.key()))) {
+            throw ProblemException.notAllowed("permission denied for '" + ours.namespace() + "/" + ours.key() + "'");
+        }
+        return new ConfigTree(tree).history(ours);
+    }
+
+    private static byte @Nullable [] before(DataTree tree, NacosKey key, Revision change) {
+        return value(tree, key, change.version() - 1);
+    }
+
+    private static byte @Nullable [] value(DataTree tree, NacosKey key, int version) {
+        KeyChange stored = version < 1 ? null : new ConfigTree(tree).revision(key.checked(), version);
+        return stored == null ? null : stored.value();
+    }
+
+    private JsonObject change(DataTree tree, NacosKey key, Revision change, @Nullable String content) {
+        String time = TIME.format(Instant.ofEpochMilli(change.timeMs()));
+        String kind = change.kind() == Revision.Kind.DELETE ? "D" : before(tree, key, change) == null ? "I" : "U";
+        return key.json()
+                .put("id", Integer.toString(change.version()))
+                .put("lastId", -1)
+                .put("appName", "")
+                .put("content", content)
+                .put("md5", content == null ? null : contents.md5(content.getBytes(StandardCharsets.UTF_8)))
+                .put("srcIp", "")
+                .put("srcUser", change.author())
+                .put("opType", kind)
+                .put("createdTime", time)
+                .put("lastModifiedTime", time);
+    }
+}

@@ -1,0 +1,522 @@
+package io.latchkey.compat.springcloud;
+
+import static io.vertx.core.http.HttpMethod.GET;
+
+import io.latchkey.compat.common.ClientDescriptor;
+import io.latchkey.compat.common.ClientNamespaceView;
+import io.latchkey.compat.common.ConfigContentService;
+import io.latchkey.compat.common.PropertyDocument;
+import io.latchkey.server.common.WallClock;
+import io.latchkey.server.config.ConfigKey;
+import io.latchkey.server.http.support.ApiRequest;
+import io.latchkey.server.http.support.ApiResponse;
+import io.latchkey.server.http.support.CompatAdapter;
+import io.latchkey.server.http.support.Endpoint;
+import io.latchkey.server.http.support.ProblemException;
+import io.latchkey.server.http.support.RequiredPermission;
+import io.latchkey.server.security.authz.Action;
+import io.latchkey.server.security.authz.Resource;
+import io.latchkey.zab.tree.DataTree;
+import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Serves {@code spring.config.import=configserver:http://HOST:8080/spring}. The application {@code shop} with the
+ * profile {@code prod} gets the namespaces {@code shop-prod}, {@code application-prod}, {@code shop} and
+ * {@code application}.
+ */
+public record SpringCloudConfigAdapter(ConfigContentService contents) implements CompatAdapter {
+    /** Branches that stand for what is live. */
+    private static final Set<String> LIVE = Set.of("", "main", "master");
+
+    private static final String STATE = "X-Config-State";
+    /** Applications send it by {@code spring.cloud.config.headers}, to get gray releases that are for their labels. */
+    private static final String LABELS = "Latchkey-Labels";
+
+    @Override
+    public List<Endpoint> endpoints() {
+        return List.of(
+                of("/spring/{name}", request -> refuseFile()),
+                of("/spring/{name}/{profiles}", request -> answer(request, "")),
+                of("/spring/{name}/{profiles}/{label}", request -> {
+                    if (isFileAlone(request)) {
+                        file(request, "name", "", request.part("label"));
+                    } else {
+                        answer(request, request.part("label"));
+                    }
+                }),
+                of("/spring/{namespace}/{profiles}/{label}/{key}", this::file));
+    }
+
+    private static Endpoint of(String path, Endpoint.Action action) {
+        return Endpoint.of(GET, path, RequiredPermission.inside(Action.READ), action)
+                .ignoringOthers();
+    }
+
+    private static void refuseFile() {
+        throw ProblemException.notFound(
+                "single-file rendering is not supported; request /spring/APPLICATION/PROFILE, for example"
+                        + " /spring/shop/prod");
+    }
+
+    /**
+     * One key, like the {@code logback.xml} that {@code logging.config} names, with the application's properties filled
+     * in; {@code logback-prod.xml} comes before it for the profile {@code prod}.
+     */
+    private void file(ApiRequest request) {
+        String label = request.part("label");
+        String key = request.key().key();
+        if (isFileAlone(request)) {
+            file(request, "namespace", "", label + "/" + key);
+        } else {
+            file(request, "namespace", label, key);
+        }
+    }
+
+    /** Whether the address goes on with the file's name, without a label before it. */
+    private static boolean isFileAlone(ApiRequest request) {
+        return request.query("useDefaultLabel") != null;
+    }
+
+    private void file(ApiRequest request, String names, String label, String key) {
+        Sources sources = sources(request, names, label);
+        ClientDescriptor asker = asker(request, sources);
+        boolean asItIs = "false".equalsIgnoreCase(request.query("resolvePlaceholders"));
+        request.answer(contents.newest().compose(tree -> {
+            List<ClientNamespaceView> namespaces = new ArrayList<>();
+            for (String name : sources.namespaces()) {
+                ClientNamespaceView namespace = contents.namespace(tree, name, asker);
+                if (namespace != null) {
+                    namespaces.add(namespace);
+                }
+            }
+            for (ClientNamespaceView namespace : namespaces) {
+                for (String file : sources.files(key)) {
+                    byte[] value = namespace.value(file);
+                    if (value != null) {
+                        String text = asItIs ? null : namespace.text(file);
+                        return text == null || !text.contains("${")
+                                ? Future.succeededFuture(text(Buffer.buffer(value)))
+                                : contents.compute(
+                                        namespaces, () -> text(Buffer.buffer(filled(text, sources, namespaces))));
+                    }
+                }
+            }
+            throw ProblemException.notFound(
+                    "key '" + key + "' not found in any of " + String.join(", ", sources.namespaces()));
+        }));
+    }
+
+    private static ApiResponse text(Buffer text) {
+        return new ApiResponse(200, Map.of("Content-Type", "text/plain;charset=UTF-8"), text);
+    }
+
+    private String filled(String text, Sources sources, List<ClientNamespaceView> namespaces) {
+        List<Map<String, String>> all = new ArrayList<>();
+        namespaces.forEach(namespace -> all.addAll(
+                sources.of(namespace.name(), contents.documents(namespace)).values()));
+        return FilledText.of(text, name -> {
+            for (Map<String, String> each : all) {
+                if (each.containsKey(name)) {
+                    return each.get(name);
+                }
+            }
+            return null;
+        });
+    }
+
+    private static Sources sources(ApiRequest request, String part, String label) {
+        if (!LIVE.contains(label)) {
+            throw ProblemException.notFound("label '" + label
+                    + "' is not supported because Latchkey has no branches; omit spring.cloud.config.label, or set it to"
+                    + " main");
+        }
+        Sources sources = new Sources(list(request.part(part)), list(request.part("profiles")));
+        if (sources.profiles().stream().anyMatch(profile -> profile.matches(".*\\.(ya?ml|json|properties)"))) {
+            refuseFile(); // a branch, and the name of such a file
+        }
+        for (String namespace : sources.namespaces()) {
+            String problem = ConfigKey.namespaceProblem(namespace);
+            if (problem != null) {
+                throw ProblemException.badName("invalid namespace name '" + namespace + "': " + problem);
+            }
+        }
+        for (String name : sources.names()) {
+            if (!name.equals(Sources.ALL) && !request.visitor().seesSomeOf(Resource.namespace(name))) {
+                request.require(Action.READ, Resource.namespace(name));
+            }
+        }
+        return sources;
+    }
+
+    private static ClientDescriptor asker(ApiRequest request, Sources sources) {
+        return new ClientDescriptor(
+                request.visitor(),
+                sources.names().get(0),
+                request.visitor().address(),
+                ClientDescriptor.labels(request.header(LABELS)));
+    }
+
+    private void answer(ApiRequest request, String label) {
+        Sources sources = sources(request, "name", label);
+        ClientDescriptor asker = asker(request, sources);
+        WatchState state = WatchState.parse(request.header(STATE));
+        Future<DataTree> tree = state == null ? contents.newest() : changed(request, sources, asker, state);
+        request.answer(tree.compose(now -> reply(now, sources, contents.renewed(asker, now))));
+    }
+
+    /** The tree as soon as it has something that the client does not know, or when the time is over. */
+    private Future<DataTree> changed(ApiRequest request, Sources sources, ClientDescriptor asker, WatchState state) {
+        return contents.newestFor(state.changed()).compose(tree -> {
+            if (changedAt(tree, sources) == state.changed()) {
+                sources.namespaces().stream()
+                        .filter(name -> contents.changedAt(tree, name) > 0
+                                && asker.visitor().seesSomeOf(Resource.namespace(name)))
+                        .forEach(name -> contents.polling.holds(asker.following(name), tree.zxid()));
+            }
+            return contents.until(
+                    request,
+                    sources.applications(),
+                    now -> changedAt(now, sources) != state.changed(),
+                    state.waitMs(WallClock.nowMs()));
+        });
+    }
+
+    /** Of all namespaces that an application may have, since it sends the same state with and without its profiles. */
+    private long changedAt(DataTree tree, Sources sources) {
+        return sources.applications().stream()
+                .mapToLong(application -> contents.changedAtAny(tree, application))
+                .max()
+                .orElse(0);
+    }
+
+    private Future<ApiResponse> reply(DataTree tree, Sources sources, ClientDescriptor asker) {
+        Map<String, @Nullable ClientNamespaceView> namespaces = new LinkedHashMap<>();
+        for (String name : sources.namespaces()) {
+            ClientNamespaceView namespace = contents.namespace(tree, name, asker);
+            if (namespace == null || namespace.isVisible()) {
+                namespaces.put(name, namespace);
+            } else if (!name.matches(Sources.ALL + "(-.*)?")) {
+                return Future.failedFuture(ProblemException.notAllowed(
+                        "permission denied: these credentials cannot read the application's namespace '" + name + "'"));
+            }
+        }
+        WatchState state = new WatchState(changedAt(tree, sources), WallClock.nowMs());
+        return contents.compute(
+                namespaces.values().stream().filter(Objects::nonNull).toList(),
+                () -> ApiResponse.ok(json(sources, namespaces, state)));
+    }
+
+    private JsonObject json(Sources sources, Map<String, @Nullable ClientNamespaceView> namespaces, WatchState state) {
+        JsonArray list = new JsonArray();
+        namespaces.forEach((name, namespace) -> {
+            List<PropertyDocument> documents = namespace == null ? List.of() : contents.documents(namespace);
+            sources.of(name, documents)
+                    .forEach((title, properties) -> list.add(new JsonObject()
+                            .put("name", title)
+                            .put("source", new JsonObject(new TreeMap<>(properties)))));
+        });
+        return new JsonObject()
+                .put("name", String.join(",", sources.names()))
+                .put("profiles", new JsonArray(sources.profiles()))
+                .put("label", null)
+                .put("version", Long.toString(state.changed()))
+                .put("state", state.toString())
+                .put("propertySources", list);
+    }
+
+    private static List<String> list(String text) {
+        List<String> parts = new ArrayList<>(List.of(text.strip().split("\\s*,\\s*", -1)));
+        parts.removeIf(String::isEmpty);
+        if (parts.isEmpty()) {
+            throw ProblemException.badRequest("the path must be /spring/APPLICATION/PROFILE");
+        }
+        return List.copyOf(parts);
+    }
+
+    /**
+     * What a client says of the answer that it had last. If an answer had the same state as the one before, the client
+     * would never ask again, so the time is a part of it.
+     *
+     * @param changed  the last change that the client knows
+     * @param issuedMs when it was told of that, by the clock of that server
+     */
+    private record WatchState(long changed, long issuedMs) {
+        /** An application that ends waits for its request, and so may its other scheduled tasks. */
+        static final long HOLD_MS = 10_000;
+
+        private static final Pattern FORM = Pattern.compile("(\\d{1,18})\\.(\\d{1,18})");
+
+        /** Null for nothing, and for what another server has made up. */
+        static @Nullable WatchState parse(@Nullable String text) {
+            Matcher parts = FORM.matcher(text == null ? "" : text.strip());
+            return parts.matches()
+                    ? new WatchState(Long.parseLong(parts.group(1)), Long.parseLong(parts.group(2)))
+                    : null;
+        }
+
+        /**
+         * How long a request with this state may wait. A client sends two requests with the same state, one after the
+         * other; the time counts from the answer before, so that the second does not wait once more.
+         */
+        long waitMs(long nowMs) {
+            return Math.min(HOLD_MS, Math.max(0, issuedMs + HOLD_MS - nowMs));
+        }
+
+        @Override
+        public String toString() {
+            return changed + "." + issuedMs;
+        }
+    }
+
+    /** A text in which {@code ${name:otherwise}} stands for properties, as Spring's own server fills them in. */
+    private static final class FilledText {
+        private static final String OPEN = "${";
+        /** What values that hold others may make of a text. */
+        private static final int LENGTH_MAX = 10_000_000;
+
+        private static final int PLACEHOLDERS_MAX = 10_000;
+        private static final int LEVELS_MAX = 100;
+
+        private final Function<String, @Nullable String> properties;
+        /** Names that are being filled in, which can't be part of themselves. */
+        private final Set<String> open = new HashSet<>();
+
+        private int placeholders;
+        private int levels;
+
+        private FilledText(Function<String, @Nullable String> properties) {
+            this.properties = properties;
+        }
+
+        /** What names no property stays as it is, and so does what has a backslash before it, without that. */
+        static String of(String text, Function<String, @Nullable String> properties) {
+            return new FilledText(properties).fill(text);
+        }
+
+        private String fill(String text) {
+            StringBuilder filled = new StringBuilder();
+            int at = 0;
+            for (int begin = text.indexOf(OPEN); begin >= 0; begin = text.indexOf(OPEN, at)) {
+                int end = end(text, begin + OPEN.length());
+                if (begin > at && text.charAt(begin - 1) == '\\') {
+                    filled.append(text, at, begin - 1).append(OPEN);
+                    at = begin + OPEN.length();
+                    continue;
+                } else if (end < 0 || filled.length() > LENGTH_MAX) {
+                    break;
+                }
+                String value = value(text.substring(begin + OPEN.length(), end));
+                filled.append(text, at, begin).append(value == null ? text.substring(begin, end + 1) : value);
+                at = end + 1;
+            }
+            return filled.append(text, at, text.length()).toString();
+        }
+
+        /** Where the placeholder ends; -1 if it does not. */
+        private static int end(String text, int from) {
+            int levels = 1;
+            for (int i = from; i < text.length(); i++) {
+                if (text.startsWith(OPEN, i)) {
+                    levels++;
+                } else if (text.charAt(i) == '}' && --levels == 0) {
+                    return i;
+                }
+            }
+            return -1;
+        }
+
+        /** Null if it stays as it is; so do all that are too many, or too deep within each other. */
+        private @Nullable String value(String placeholder) {
+            if (++placeholders > PLACEHOLDERS_MAX || levels == LEVELS_MAX) {
+                return null;
+            }
+            levels++;
+            try {
+                return named(placeholder);
+            } finally {
+                levels--;
+            }
+        }
+
+        private @Nullable String named(String placeholder) {
+            String name = placeholder.contains(OPEN) ? fill(placeholder) : placeholder;
+            if (!open.add(name)) {
+                return null;
+            }
+            try {
+                String value = properties.apply(name);
+                int colon = name.indexOf(':');
+                if (value == null && colon >= 0) {
+                    value = properties.apply(name.substring(0, colon));
+                    return value == null ? name.substring(colon + 1) : fill(value);
+                }
+                return value == null ? null : fill(value);
+            } finally {
+                open.remove(name);
+            }
+        }
+    }
+
+    /**
+     * What one request asks for, in the order of Spring's own server: of several profiles the last comes first, and
+     * {@code application} is for all applications.
+     *
+     * @param names    of applications
+     * @param profiles that are active
+     */
+    private record Sources(List<String> names, List<String> profiles) {
+        /** The namespace that all applications have. */
+        static final String ALL = "application";
+
+        /** What a client names that has no profile, or does not know its profiles yet. */
+        private static final String NO_PROFILE = "default";
+
+        /** By these it chooses them. Once it has, it stops at them. */
+        private static final String PROFILES = "spring.profiles.";
+
+        /** All applications whose namespaces count. */
+        Set<String> applications() {
+            Set<String> applications = new LinkedHashSet<>();
+            applications.add(ALL);
+            applications.addAll(names);
+            return applications;
+        }
+
+        /** The namespaces of which each wins over those behind it. */
+        List<String> namespaces() {
+            List<String> namespaces = new ArrayList<>(applications());
+            for (String profile : profiles) {
+                applications().forEach(application -> namespaces.add(application + "-" + profile));
+            }
+            Collections.reverse(namespaces);
+            return namespaces;
+        }
+
+        /** The names that a text file may have, of which the first counts that is there. */
+        List<String> files(String key) {
+            int dot = key.indexOf('.', key.lastIndexOf('/') + 1) < 0 ? key.length() : key.lastIndexOf('.');
+            List<String> files = new ArrayList<>();
+            for (String profile : profiles) {
+                if (!profile.equals(NO_PROFILE)) {
+                    files.add(key.substring(0, dot) + "-" + profile + key.substring(dot));
+                }
+            }
+            files.add(key);
+            return files;
+        }
+
+        /**
+         * The documents of a namespace as the client gets them; each source wins over those behind it: keys, files for
+         * some profiles, other files. A client never forgets a source that is not sent any more. So what may come and
+         * go has a place in a source that is always there, if only empty.
+         */
+        Map<String, Map<String, String>> of(String namespace, List<PropertyDocument> documents) {
+            Map<PropertyDocument, List<PropertyDocument>> some = new LinkedHashMap<>();
+            if (!isForProfile(namespace)) {
+                profiles.forEach(profile -> some.put(PropertyDocument.forProfile(profile), new ArrayList<>()));
+            }
+            List<PropertyDocument> keys = new ArrayList<>();
+            List<PropertyDocument> files = new ArrayList<>();
+            for (PropertyDocument document : resolvePrecedence(documents)) {
+                if (!document.isForAll()) {
+                    some.computeIfAbsent(document.withoutProperties(), first -> new ArrayList<>())
+                            .add(document);
+                } else if (document.name().isEmpty()) {
+                    keys.add(document);
+                } else {
+                    files.add(document);
+                }
+            }
+            Map<String, Map<String, String>> sources = new LinkedHashMap<>();
+            sources.put(title(namespace, ""), PropertyDocument.merged(keys));
+            List<PropertyDocument> last = new ArrayList<>(some.keySet());
+            last.sort(Comparator.comparingInt(this::place));
+            Collections.reverse(last);
+            for (PropertyDocument each : last) {
+                Map<String, String> properties = PropertyDocument.merged(some.getOrDefault(each, List.of()));
+                properties.putAll(each.activation());
+                // A profile-specific file and a section of another file can have the same condition.
+                String title = title(namespace, " for " + each.conditions());
+                sources.put(sources.containsKey(title) ? title + " in other files" : title, properties);
+            }
+            sources.put(title(namespace, " files"), PropertyDocument.merged(files));
+            if (!profiles.equals(List.of(NO_PROFILE))) {
+                sources.values().forEach(source -> source.keySet().removeIf(name -> name.startsWith(PROFILES)));
+            }
+            return sources;
+        }
+
+        /**
+         * Returns the active documents in Spring Boot's order, lowest precedence first. They are served in a few merged
+         * sources, which cannot express every order, so each file's document yields to the ones above it.
+         */
+        private List<PropertyDocument> resolvePrecedence(List<PropertyDocument> documents) {
+            List<PropertyDocument> ordered = new ArrayList<>(documents.stream()
+                    .filter(document -> document.isFor(profiles)) // Many clients do not filter by profile.
+                    .sorted(Comparator.comparingInt(this::place).thenComparing(Sources::fileOrder))
+                    .toList());
+            // The client may still deactivate a conditional document, so unconditional ones do not yield to it.
+            OverridingProperties always = new OverridingProperties();
+            OverridingProperties active = new OverridingProperties();
+            for (int i = ordered.size() - 1; i >= 0; i--) {
+                PropertyDocument document = ordered.get(i);
+                if (!document.name().isEmpty()) {
+                    ordered.set(i, (document.isForAll() ? always : active).removeFrom(document));
+                    if (document.onPlatform() == null) {
+                        active.add(document);
+                    }
+                    if (document.isForAll()) {
+                        always.add(document);
+                    }
+                }
+            }
+            return ordered;
+        }
+
+        /** Orders files by name; of files with the same base name, {@code .properties} overrides YAML. */
+        private static String fileOrder(PropertyDocument document) {
+            return document.name().replaceFirst(" #\\d+$", "").replaceFirst("\\.properties$", ".yml~");
+        }
+
+        private boolean isForProfile(String namespace) {
+            return !applications().contains(namespace);
+        }
+
+        private int place(PropertyDocument document) {
+            return document.profile() == null ? -1 : profiles.indexOf(document.profile());
+        }
+
+        /**
+         * How a source is called. The client ranks those above the application's own files whose name has a profile
+         * behind a hyphen or comma, as namespaces like {@code shop-prod} have; so no other name may look like that.
+         */
+        private String title(String namespace, String part) {
+            String title = "latchkey:" + namespace + part;
+            if (isForProfile(namespace)) {
+                return title;
+            }
+            for (String profile : profiles) {
+                title = title.replace("-" + profile, "_" + profile).replace("," + profile, "_" + profile);
+            }
+            return title;
+        }
+    }
+}

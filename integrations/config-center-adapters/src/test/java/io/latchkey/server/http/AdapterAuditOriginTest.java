@@ -1,0 +1,60 @@
+package io.latchkey.server.http;
+
+import static io.latchkey.server.http.HttpTestServer.json;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.latchkey.server.settings.Setting;
+import io.latchkey.server.settings.Settings;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.json.JsonObject;
+import java.net.http.HttpResponse;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Whoever looks into a change knows by which way it came, and what of that is only said. */
+class AdapterAuditOriginTest extends AuthenticatedServerTestBase {
+    private static final String SIGN_IN =
+            new JsonObject().put("user", "ann").put("password", PASSWORD).encode();
+
+    @Override
+    Map<Setting<?>, String> settings() {
+        return Map.of(Settings.HTTP_CLIENTS_OF, "nacos");
+    }
+
+    /** Way, what the client says of itself, and the older field, of the newest record. */
+    private List<String> newest() {
+        JsonObject record = json(get("/api/v1/access/audit?limit=1", admin))
+                .getJsonArray("records")
+                .getJsonObject(0);
+        return Arrays.asList(record.getString("way"), record.getString("says"), record.getString("door"));
+    }
+
+    @Test
+    @Tag("access-63")
+    void each_record_tells_the_way_in_and_apart_from_that_what_the_client_says_of_itself() {
+        String program = "curl/8.5.0 " + "x".repeat(1_000);
+        call(HttpMethod.PUT, "/api/v1/namespaces/orders/keys/a", "1", "Authorization", admin, "User-Agent", program);
+        List<String> byApi = newest();
+        assertThat(List.of(byApi.get(0), byApi.get(2))).containsExactly("HTTP API", "http");
+        assertThat(byApi.get(1)).startsWith("curl/8.5.0 xxx").hasSize(150);
+
+        HttpResponse<String> page =
+                call(HttpMethod.POST, "/api/v1/access/sign-in", SIGN_IN, "User-Agent", "Mozilla/5.0");
+        assertThat(newest()).containsExactly("UI", "Mozilla/5.0", "http");
+        String cookie = page.headers().firstValue("Set-Cookie").orElseThrow().replaceFirst(";.*", "");
+        HttpResponse<String> published = call(
+                HttpMethod.PUT, "/api/v1/namespaces/orders/keys/b", "1", "Cookie", cookie, "User-Agent", "Mozilla/5.0");
+        assertThat(published.statusCode()).as(published.body()).isEqualTo(201);
+        assertThat(newest()).containsExactly("UI", "Mozilla/5.0", "http");
+
+        HttpResponse<String> nacos =
+                server.send(server.request("/nacos/v1/cs/configs?dataId=app.yaml&group=DEFAULT_GROUP&content=a")
+                        .headers("Authorization", admin, "User-Agent", "Nacos-Java-Client:v2.3.2")
+                        .POST(HttpTestServer.body("")));
+        assertThat(nacos.statusCode()).as(nacos.body()).isEqualTo(200);
+        assertThat(newest()).containsExactly("Nacos", "Nacos-Java-Client:v2.3.2", "http");
+    }
+}

@@ -1,0 +1,84 @@
+package io.latchkey.server.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.latchkey.client.testing.Waiting;
+import io.latchkey.server.settings.Setting;
+import io.latchkey.server.settings.Settings;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.json.JsonObject;
+import java.net.http.HttpResponse;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Clients of other configuration centers get what their users and tokens may read, and nobody else gets anything. */
+class AdapterPermissionsTest extends AuthenticatedServerTestBase {
+    @Override
+    Map<Setting<?>, String> settings() {
+        return Map.of(Settings.HTTP_CLIENTS_OF, Settings.ALL_CENTERS, Settings.HTTP_APOLLO_KEY, KEY);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/spring/orders/default", "/spring/orders/default/main"})
+    void who_may_not_read_gets_nothing(String path) {
+        assertThat(server.get(path).statusCode()).isEqualTo(401);
+        assertThat(get(path, basic("ann", "wrong")).statusCode()).isEqualTo(401);
+        HttpResponse<String> other = get(path, somebody("other", "read billing/", "write billing/"));
+        assertThat(other.statusCode()).isEqualTo(403);
+        assertThat(other.body()).doesNotContain("17", "secret-url", "pool.max");
+        assertThat(get(path.replace("orders", "unheard-of"), basic("other", PASSWORD))
+                        .statusCode())
+                .as("whether it exists or not")
+                .isEqualTo(403);
+        assertThat(get(path, somebody("viewer", "read config:")).body()).contains("17", "secret-url");
+        assertThat(get(path, somebody("right", "read orders/")).body()).contains("17", "secret-url");
+        assertThat(get(path, somebody("part", "read orders/db")).body())
+                .contains("secret-url")
+                .doesNotContain("pool.max");
+    }
+
+    @Test
+    void who_is_shut_out_while_he_waits_is_told_no_more() throws Exception {
+        String who = somebody("waiting", "read orders/");
+        String path = "/spring/orders/default";
+        String state = HttpTestServer.json(get(path, who)).getString("state");
+        CompletableFuture<HttpResponse<String>> waiting = CompletableFuture.supplyAsync(
+                () -> call(HttpMethod.GET, path, "", "Authorization", who, "X-Config-State", state));
+        Waiting.until(
+                "it waits",
+                () -> get("/api/v1/namespaces/orders/delivery", admin).body().contains("\"orders@"));
+        assertThat(put(USERS + "waiting", new JsonObject().put("disabled", true), admin)
+                        .statusCode())
+                .isEqualTo(200);
+        server.send(server.request("/api/v1/namespaces/orders/keys/later")
+                .header("Authorization", admin)
+                .PUT(HttpTestServer.body("new")));
+        assertThat(waiting.join().statusCode()).isEqualTo(401);
+    }
+
+    @Test
+    void a_single_file_takes_the_same_rights() {
+        String path = "/spring/orders/default/main/db/url";
+        assertThat(server.get(path).statusCode()).isEqualTo(401);
+        assertThat(get(path, somebody("stranger", "read billing/")).statusCode())
+                .isEqualTo(403);
+        assertThat(get(path, somebody("beside", "read orders/pool.max")).statusCode())
+                .isEqualTo(404);
+        assertThat(get(path, somebody("reads", "read orders/db")).body()).isEqualTo("secret-url");
+    }
+
+    @Test
+    void a_namespace_for_a_profile_is_not_left_out_in_silence() {
+        server.send(server.request("/api/v1/namespaces/orders-prod/keys/pool.max")
+                .header("Authorization", admin)
+                .PUT(HttpTestServer.body("99")));
+        String right = somebody("half", "read orders/");
+        assertThat(get("/spring/orders/default", right).statusCode()).isEqualTo(200);
+        HttpResponse<String> answer = get("/spring/orders/prod", right);
+        assertThat(answer.statusCode()).isEqualTo(403);
+        assertThat(answer.body()).contains("orders-prod").doesNotContain("99");
+    }
+}

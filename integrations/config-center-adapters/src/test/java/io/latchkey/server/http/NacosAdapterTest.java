@@ -1,0 +1,271 @@
+package io.latchkey.server.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.latchkey.server.settings.Setting;
+import io.latchkey.server.settings.Settings;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.net.URLDecoder;
+import java.net.URLEncoder;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** What clients of Nacos are answered that speak HTTP. */
+class NacosAdapterTest extends AuthenticatedServerTestBase {
+    private static final String CONFIGS = "/nacos/v1/cs/configs";
+    private static final String FIELD = "\u0002";
+    private static final String ENTRY = "\u0001";
+
+    @Override
+    Map<Setting<?>, String> settings() {
+        return Map.of(Settings.HTTP_CLIENTS_OF, "nacos");
+    }
+
+    private static String md5(String value) throws Exception {
+        return HexFormat.of()
+                .formatHex(MessageDigest.getInstance("MD5").digest(value.getBytes(StandardCharsets.UTF_8)));
+    }
+
+    private static String encoded(String text) {
+        return URLEncoder.encode(text, StandardCharsets.UTF_8);
+    }
+
+    private HttpResponse<String> form(String path, String form, String who, String... headers) {
+        var request = server.request(path)
+                .header("Content-Type", "application/x-www-form-urlencoded")
+                .header("Authorization", who)
+                .POST(HttpTestServer.body(form));
+        return server.send(headers.length == 0 ? request : request.headers(headers));
+    }
+
+    private String listen(String entries, String who, String... headers) {
+        HttpResponse<String> answer =
+                form(CONFIGS + "/listener", "Listening-Configs=" + encoded(entries), who, headers);
+        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
+        return URLDecoder.decode(answer.body(), StandardCharsets.UTF_8);
+    }
+
+    private static String entry(String dataId, String md5) {
+        return dataId + FIELD + "DEFAULT_GROUP" + FIELD + md5 + FIELD + "orders" + ENTRY;
+    }
+
+    @Test
+    void a_tenant_is_a_namespace_and_a_group_a_folder() throws Exception {
+        HttpResponse<String> value = get(CONFIGS + "?dataId=url&group=db&tenant=orders&whatever=1", admin);
+        assertThat(value.body()).isEqualTo("secret-url");
+        assertThat(value.headers().firstValue("Content-MD5")).hasValue(md5("secret-url"));
+        assertThat(get(CONFIGS + "?dataId=pool.max&group=DEFAULT_GROUP&tenant=orders", admin)
+                        .body())
+                .isEqualTo("17");
+        assertThat(get(CONFIGS + "?dataId=none&group=DEFAULT_GROUP&tenant=orders", admin)
+                        .statusCode())
+                .isEqualTo(404);
+        String text = "größe=1+1&你好\n";
+        assertThat(form(CONFIGS, "dataId=a&group=DEFAULT_GROUP&tenant=&content=" + encoded(text), admin)
+                        .body())
+                .isEqualTo("true");
+        assertThat(get("/api/v1/namespaces/public/keys/a?raw", admin).body()).isEqualTo(text);
+        HttpResponse<String> inAddress =
+                server.send(server.request(CONFIGS + "?dataId=b&group=DEFAULT_GROUP&tenant=&content=" + encoded(text))
+                        .header("Authorization", admin)
+                        .POST(HttpRequest.BodyPublishers.noBody()));
+        assertThat(inAddress.body()).as("as Python's client").isEqualTo("true");
+        assertThat(get("/api/v1/namespaces/public/keys/b?raw", admin).body()).isEqualTo(text);
+        assertThat(get("/nacos/v1/ns/instance/list?serviceName=x", admin).body())
+                .contains("service discovery");
+    }
+
+    @Test
+    void a_value_is_replaced_only_if_it_is_still_the_one_that_was_read() throws Exception {
+        String to = "dataId=cas&group=DEFAULT_GROUP&tenant=orders&content=";
+        assertThat(form(CONFIGS, to + "1", admin).body()).isEqualTo("true");
+        assertThat(form(CONFIGS, to + "2", admin, "casMd5", md5("0")).body()).isEqualTo("false");
+        assertThat(form(CONFIGS, to + "2", admin, "casMd5", md5("1")).body()).isEqualTo("true");
+        assertThat(form(CONFIGS, to + "3", admin, "betaIps", "10.0.0.1").statusCode())
+                .isEqualTo(400);
+        assertThat(get(CONFIGS + "?dataId=cas&group=DEFAULT_GROUP&tenant=orders", admin)
+                        .body())
+                .isEqualTo("2");
+    }
+
+    @Test
+    void what_is_for_some_clients_or_encrypted_changes_nothing_for_all() throws Exception {
+        String price = "dataId=price&group=DEFAULT_GROUP&tenant=orders";
+        assertThat(form(CONFIGS, price + "&content=100", admin).body()).isEqualTo("true");
+        assertThat(form(CONFIGS, price + "&content=1&tag=canary", admin).body()).contains("latchkey gray start");
+        assertThat(form(CONFIGS, price + "&content=1&encryptedDataKey=x", admin).body())
+                .contains("is not supported");
+        assertThat(server.delete(CONFIGS + "?" + price + "&tag=canary", "Authorization", admin)
+                        .statusCode())
+                .isEqualTo(400);
+        assertThat(get(CONFIGS + "?" + price, admin).body()).isEqualTo("100");
+    }
+
+    @Test
+    void types_are_those_of_nacos() throws Exception {
+        form(CONFIGS, "dataId=a.yml&group=DEFAULT_GROUP&tenant=orders&content=a", admin);
+        assertThat(get(CONFIGS + "?dataId=a.yml&group=DEFAULT_GROUP&tenant=orders", admin)
+                        .headers()
+                        .firstValue("Config-Type"))
+                .hasValue("yaml");
+    }
+
+    @Test
+    void a_type_that_no_name_tells_is_kept() {
+        String flags = "dataId=flags&group=DEFAULT_GROUP&tenant=typed";
+        form(CONFIGS, flags + "&type=yaml&content=a", admin);
+        assertThat(get(CONFIGS + "?" + flags, admin).headers().firstValue("Config-Type"))
+                .hasValue("yaml");
+        form(CONFIGS, flags + "&type=json&content=a", admin);
+        assertThat(get(CONFIGS + "?" + flags, admin).headers().firstValue("Config-Type"))
+                .as("nobody gets past a check by another type")
+                .hasValue("yaml");
+        form(CONFIGS, "dataId=words&group=DEFAULT_GROUP&tenant=typed&type=text&content=a", admin);
+        assertThat(HttpTestServer.json(get("/api/v1/namespaces/typed/formats", admin))
+                        .getJsonObject("keys")
+                        .fieldNames())
+                .containsExactly("flags");
+    }
+
+    @Test
+    void pipelines_search_and_read_the_past() {
+        for (String each : List.of("a.yaml/PAY/1", "a.yaml/PAY/2", "b.yaml/PAY/3", "a.yaml/DEFAULT_GROUP/4")) {
+            String[] parts = each.split("/");
+            form(CONFIGS, "tenant=found&dataId=" + parts[0] + "&group=" + parts[1] + "&content=" + parts[2], admin);
+        }
+        JsonObject page = HttpTestServer.json(
+                get(CONFIGS + "?search=accurate&dataId=a.yaml&group=&tenant=found&pageNo=1&pageSize=1", admin));
+        assertThat(page.getInteger("totalCount")).isEqualTo(2);
+        assertThat(page.getInteger("pagesAvailable")).isEqualTo(2);
+        assertThat(page.getJsonArray("pageItems").getJsonObject(0).getMap())
+                .containsEntry("dataId", "a.yaml")
+                .containsEntry("group", "PAY")
+                .containsEntry("tenant", "found")
+                .containsEntry("type", "yaml")
+                .containsEntry("content", "2");
+        assertThat(HttpTestServer.json(get(CONFIGS + "?search=blur&dataId=*.y*&group=P*&tenant=found", admin))
+                        .getInteger("totalCount"))
+                .isEqualTo(2);
+        assertThat(HttpTestServer.json(get(CONFIGS + "?show=all&dataId=a.yaml&group=PAY&tenant=found", admin))
+                        .getString("content"))
+                .isEqualTo("2");
+
+        String of = "?dataId=a.yaml&group=PAY&namespaceId=found";
+        JsonArray past = HttpTestServer.json(get("/nacos/v2/cs/history/list" + of, admin))
+                .getJsonObject("data")
+                .getJsonArray("pageItems");
+        assertThat(past).hasSize(2);
+        assertThat(past.getJsonObject(0).getString("opType")).isEqualTo("U");
+        String nid = past.getJsonObject(0).getString("id");
+        for (String path : List.of("/nacos/v2/cs/history" + of + "&nid=" + nid, "/nacos/v2/cs/history/previous" + of)) {
+            assertThat(HttpTestServer.json(get(path, admin))
+                            .getJsonObject("data")
+                            .getString("content"))
+                    .as("what the last change has replaced")
+                    .isEqualTo("1");
+        }
+        assertThat(HttpTestServer.json(get("/nacos/v2/cs/history/configs?namespaceId=found", admin))
+                        .getJsonArray("data"))
+                .hasSize(3);
+    }
+
+    @Test
+    void version_2_puts_all_answers_into_an_object() {
+        String two = "/nacos/v2/cs/config";
+        String of = "dataId=a&group=PAY&namespaceId=two";
+        assertThat(HttpTestServer.json(form(two, of + "&content=1", admin)).getMap())
+                .isEqualTo(Map.of("code", 0, "message", "success", "data", true));
+        assertThat(HttpTestServer.json(get(two + "?" + of, admin)).getString("data"))
+                .isEqualTo("1");
+        server.delete(two + "?" + of, "Authorization", admin);
+        HttpResponse<String> none = get(two + "?" + of, admin);
+        assertThat(none.statusCode()).isEqualTo(404);
+        assertThat(HttpTestServer.json(none).getInteger("code")).isEqualTo(20_004);
+        HttpResponse<String> stranger = server.get(two + "?" + of);
+        assertThat(stranger.statusCode()).isEqualTo(403);
+        assertThat(HttpTestServer.json(stranger).getInteger("code")).isEqualTo(10_001);
+    }
+
+    @Test
+    void a_listener_comes_to_rest_whatever_bytes_there_are() throws Exception {
+        for (byte[] value : new byte[][] {{}, {(byte) 0xe4, (byte) 0xf6, (byte) 0xfc}}) {
+            server.send(server.request("/api/v1/namespaces/orders/keys/bytes")
+                    .header("Authorization", admin)
+                    .header("Content-Type", "application/octet-stream")
+                    .PUT(HttpRequest.BodyPublishers.ofByteArray(value)));
+            String text = get(CONFIGS + "?dataId=bytes&group=DEFAULT_GROUP&tenant=orders", admin)
+                    .body();
+            assertThat(listen(entry("bytes", text.isEmpty() ? "" : md5(text)), admin))
+                    .isEmpty();
+            assertThat(listen(entry("bytes", md5(text)), admin)).isEmpty();
+        }
+    }
+
+    @Test
+    void a_listener_is_told_what_differs_from_what_it_has() throws Exception {
+        String same = entry("pool.max", md5("17"));
+        String nothing = entry("later", "");
+        assertThat(listen(same + nothing, admin)).isEmpty();
+        assertThat(listen(entry("pool.max", md5("16")), admin, "Long-Pulling-Timeout", "30000"))
+                .isEqualTo("pool.max" + FIELD + "DEFAULT_GROUP" + FIELD + "orders" + ENTRY);
+        CompletableFuture<String> waiting =
+                CompletableFuture.supplyAsync(() -> listen(same + nothing, admin, "Long-Pulling-Timeout", "50000"));
+        form(CONFIGS, "dataId=later&group=DEFAULT_GROUP&tenant=orders&content=1", admin);
+        assertThat(waiting.join()).isEqualTo("later" + FIELD + "DEFAULT_GROUP" + FIELD + "orders" + ENTRY);
+        String many = IntStream.range(0, 3_000)
+                .mapToObj(i -> entry("com.example.some.application.settings-" + i, ""))
+                .collect(Collectors.joining());
+        assertThat(listen(many + entry("later", ""), admin)).startsWith("later" + FIELD);
+        assertThat(listen(same, admin, "Long-Pulling-Timeout", "50000", "Long-Pulling-Timeout-No-Hangup", "true"))
+                .isEmpty();
+    }
+
+    @Test
+    void clients_sign_in_in_their_own_ways_and_rights_hold() {
+        String path = CONFIGS + "?dataId=pool.max&group=DEFAULT_GROUP&tenant=orders";
+        assertThat(server.get(path).statusCode()).isEqualTo(403);
+        somebody("reader", "read orders/");
+        somebody("others", "read billing/", "write billing/");
+        String byName = "&username=reader&password=" + encoded(PASSWORD);
+        assertThat(server.get(path + byName).body()).as("as Node's client").isEqualTo("17");
+        assertThat(server.get(path + byName.replace("reader", "others")).statusCode())
+                .isEqualTo(403);
+        assertThat(server.get(path + byName + "x").statusCode()).isEqualTo(401);
+        HttpResponse<String> signedIn = server.send(server.request("/nacos/v1/auth/users/login?username=reader")
+                .header("Content-Type", "application/x-www-form-urlencoded")
+                .POST(HttpTestServer.body("password=" + encoded(PASSWORD))));
+        String token = HttpTestServer.json(signedIn).getString("accessToken");
+        assertThat(server.get(path + "&accessToken=" + token).body()).isEqualTo("17");
+        assertThat(server.get(path + "&accessToken=" + token + "x").statusCode())
+                .isEqualTo(403);
+        assertThat(server.send(server.request(path + "&accessToken=" + token).DELETE())
+                        .statusCode())
+                .as("who reads can't delete")
+                .isEqualTo(403);
+        assertThat(server.send(server.request(CONFIGS + "?accessToken=" + token)
+                                .header("Content-Type", "application/x-www-form-urlencoded")
+                                .POST(HttpTestServer.body("dataId=x&group=DEFAULT_GROUP&tenant=orders&content=1")))
+                        .statusCode())
+                .isEqualTo(403);
+        JsonObject wish = new JsonObject().put("name", "shop").put("roles", new JsonArray(List.of("viewer")));
+        String ofApplication =
+                HttpTestServer.json(post("/api/v1/access/tokens", wish, admin)).getString("token");
+        HttpResponse<String> byToken = server.send(server.request("/nacos/v1/auth/users/login?username=shop")
+                .header("Content-Type", "application/x-www-form-urlencoded")
+                .POST(HttpTestServer.body("password=" + ofApplication)));
+        assertThat(server.get(path + "&accessToken="
+                                + HttpTestServer.json(byToken).getString("accessToken"))
+                        .body())
+                .isEqualTo("17");
+    }
+}

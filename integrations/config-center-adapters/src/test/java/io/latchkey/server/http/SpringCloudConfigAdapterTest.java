@@ -1,0 +1,243 @@
+package io.latchkey.server.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.latchkey.client.testing.Waiting;
+import io.latchkey.server.settings.Settings;
+import io.vertx.core.json.JsonObject;
+import java.net.http.HttpResponse;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+/** What clients of Spring Cloud Config are answered. */
+class SpringCloudConfigAdapterTest {
+    private static final String STATE = "X-Config-State";
+    /** After this time a request is answered in any case. */
+    private static final long HOLD_MS = 10_000;
+
+    private static HttpTestServer server;
+
+    @BeforeAll
+    static void start() {
+        server = served();
+    }
+
+    private static HttpTestServer served() {
+        return new HttpTestServer(Map.of(Settings.HTTP_CLIENTS_OF, "spring-cloud-config"));
+    }
+
+    @AfterAll
+    static void stop() {
+        server.close();
+    }
+
+    private static JsonObject ask(String path, String... headers) {
+        return ask(server, path, headers);
+    }
+
+    private static JsonObject ask(HttpTestServer at, String path, String... headers) {
+        var request = at.request("/spring/" + path).GET();
+        HttpResponse<String> answer = at.send(headers.length == 0 ? request : request.headers(headers));
+        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
+        return HttpTestServer.json(answer);
+    }
+
+    /** As an application has them: the first source wins. */
+    private static Map<String, Object> properties(JsonObject answer) {
+        Map<String, Object> all = new HashMap<>();
+        answer.getJsonArray("propertySources")
+                .forEach(source -> ((JsonObject) source)
+                        .getJsonObject("source")
+                        .forEach(each -> all.putIfAbsent(each.getKey(), each.getValue())));
+        return all;
+    }
+
+    @Test
+    void the_most_special_namespace_wins_and_keys_win_over_files() {
+        server.publish("shop", "pool/max", "20");
+        server.publish("shop", "wait", "5s\n");
+        server.publish("shop", "a.yaml", "pool: {max: 1, min: 2}\nsizes: [1, 2, 3]");
+        server.publish("shop", "db/b.properties", "url=jdbc:h2\n");
+        server.publish("shop", "b.yaml", "sizes: [7]");
+        server.publish("shop-prod", "pool/max", "70");
+        server.publish("shop-eu", "pool/max", "80");
+        server.publish("application", "pool/max", "3");
+        server.publish("application", "currency", "CNY");
+        assertThat(properties(ask("shop/default")))
+                .containsEntry("pool.max", "20")
+                .containsEntry("pool.min", "2")
+                .containsEntry("wait", "5s")
+                .containsEntry("db.url", "jdbc:h2")
+                .containsEntry("sizes[0]", "7")
+                .doesNotContainKey("sizes[1]")
+                .containsEntry("currency", "CNY");
+        assertThat(properties(ask("shop/prod"))).containsEntry("pool.max", "70");
+        assertThat(properties(ask("shop/prod,eu/main?whatever=1"))).containsEntry("pool.max", "80");
+        assertThat(properties(ask("none,shop/prod"))).containsEntry("pool.max", "70");
+        assertThat(properties(ask("application/default"))).containsEntry("pool.max", "3");
+    }
+
+    @Test
+    void a_file_is_given_as_it_is() {
+        server.publish("files", "logging/logback.xml", "<configuration/>");
+        server.publish("files-prod", "logging/logback.xml", "<configuration debug='true'/>");
+        String file = "/main/logging/logback.xml";
+        assertThat(server.get("/spring/files/default" + file).body()).isEqualTo("<configuration/>");
+        assertThat(server.get("/spring/files/prod" + file).body()).contains("debug");
+        assertThat(server.get("/spring/files/default/main/none.xml").statusCode())
+                .isEqualTo(404);
+    }
+
+    @Test
+    void documents_for_other_profiles_are_sent_to_nobody() {
+        server.publish("staged", "staged.yml", """
+                db: test
+                ---
+                spring.config.activate.on-profile: prod & !(eu | us)
+                db: production
+                ---
+                spring.config.activate.on-profile: [us, eu]
+                db: far
+                """);
+        server.publish("staged", "wrong.yml", "spring.config.activate.on-profile: a & b | c\nx: 1");
+        assertThat(properties(ask("staged/default")))
+                .containsEntry("db", "test")
+                .doesNotContainKey("x");
+        assertThat(properties(ask("staged/dev"))).containsEntry("db", "test");
+        assertThat(properties(ask("staged/prod"))).containsEntry("db", "production");
+        assertThat(properties(ask("staged/prod,eu"))).containsEntry("db", "far");
+    }
+
+    @Test
+    void properties_are_filled_into_text_files_of_which_the_profiles_own_comes_first() {
+        server.publish("texts", "web.port", "8443");
+        server.publish("texts", "web.name", "port-${web.port}");
+        server.publish("texts", "web.circle", "${web.circle}");
+        server.publish(
+                "texts",
+                "nginx.conf",
+                "listen ${web.port}; ${web.name} ${none} ${none:80} \\${web.port} ${web.circle} ${");
+        server.publish("texts", "nginx-prod.conf", "prod");
+        String file = "/main/nginx.conf";
+        assertThat(server.get("/spring/texts/default" + file).body())
+                .isEqualTo("listen 8443; port-8443 ${none} 80 ${web.port} ${web.circle} ${");
+        assertThat(server.get("/spring/texts/default" + file + "?resolvePlaceholders=false")
+                        .body())
+                .startsWith("listen ${web.port};");
+        assertThat(server.get("/spring/texts/eu,prod" + file).body()).isEqualTo("prod");
+        for (int i = 0; i < 60; i++) {
+            server.publish("texts", "twice." + i, ("${twice." + (i + 1) + "}").repeat(2));
+        }
+        server.publish("texts", "deep.conf", "${twice.0}" + "${".repeat(50_000) + "}".repeat(50_000));
+        assertThat(server.get("/spring/texts/default/main/deep.conf").statusCode())
+                .isEqualTo(200);
+        for (String whole : List.of("texts-prod.yml", "main/texts-prod.properties")) {
+            assertThat(server.get("/spring/" + whole).body()).contains("for example /spring/shop/prod");
+        }
+    }
+
+    @Test
+    void a_file_that_is_malformed_keeps_what_it_was() {
+        server.publish("broken", "a.yaml", "x: 1");
+        server.publish("broken", "a.yaml", "x: [1");
+        server.publish("broken", "b.yaml", "y: [1");
+        server.publish("broken", "c", "3");
+        assertThat(properties(ask("broken/default")))
+                .containsEntry("x", "1")
+                .containsEntry("c", "3")
+                .doesNotContainKey("y[0]");
+    }
+
+    @Test
+    void a_request_that_tells_its_state_waits_for_a_change_of_any_profile() {
+        server.publish("held", "x", "1");
+        String state = ask("held/default").getString("state");
+        CompletableFuture<JsonObject> waiting = CompletableFuture.supplyAsync(() -> ask("held/default", STATE, state));
+        server.publish("other", "x", "2");
+        server.publish("held-prod", "x", "2");
+        assertThat(properties(waiting.join())).containsEntry("x", "1");
+        assertThat(issuedMs(waiting.join().getString("state")) - issuedMs(state))
+                .as("it was the change, not the end of the time")
+                .isLessThan(HOLD_MS);
+        JsonObject second = ask("held/prod", STATE, state);
+        assertThat(properties(second)).containsEntry("x", "2");
+        assertThat(second.getString("state")).isNotEqualTo(state);
+    }
+
+    private static long issuedMs(String state) {
+        return Long.parseLong(state.substring(state.indexOf('.') + 1));
+    }
+
+    @Test
+    void the_second_request_of_a_refresh_does_not_wait_once_more() {
+        server.publish("calm", "x", "1");
+        String changed = ask("calm/default").getString("version");
+        assertThat(ask("calm/default", STATE, changed + ".1").getString("state"))
+                .as("the first has waited since long ago")
+                .startsWith(changed + ".")
+                .isNotEqualTo(changed + ".1");
+        assertThat(properties(ask("calm/default", STATE, "from another server")))
+                .containsEntry("x", "1");
+    }
+
+    @Test
+    void gray_releases_reach_who_has_the_label() {
+        server.publish("gray", "x", "1");
+        JsonObject release = new JsonObject("""
+                {"labels": {"zone": "a"}, "changes": [{"key": "x", "value": "2"}]}""");
+        assertThat(server.post("/api/v1/namespaces/gray/gray", release).statusCode())
+                .isEqualTo(201);
+        assertThat(properties(ask("gray/default"))).containsEntry("x", "1");
+        assertThat(properties(ask("gray/default", "Latchkey-Labels", "rack=1, zone=a")))
+                .containsEntry("x", "2");
+    }
+
+    @Test
+    void who_follows_counts_in_delivery() throws Exception {
+        server.publish("told", "x", "1");
+        String state = ask("told/default").getString("state");
+        CompletableFuture<JsonObject> waiting = CompletableFuture.supplyAsync(() -> ask("told/default", STATE, state));
+        Waiting.until("it says what it has", () -> delivery("told").getInteger("applied") == 1);
+        assertThat(delivery("told").getJsonArray("clients").getJsonObject(0).getString("application"))
+                .isEqualTo("told");
+        server.publish("told", "x", "2");
+        waiting.join();
+        assertThat(delivery("told").getInteger("pending"))
+                .as("it was sent, and the client has not said yet that it has it")
+                .isEqualTo(1);
+    }
+
+    private static JsonObject delivery(String namespace) {
+        return HttpTestServer.json(server.get("/api/v1/namespaces/" + namespace + "/delivery"));
+    }
+
+    @Test
+    void a_server_that_stops_answers_those_who_wait() throws Exception {
+        HttpTestServer stopping = served();
+        stopping.publish("last", "x", "1");
+        String state = ask(stopping, "last/default").getString("state");
+        CompletableFuture<JsonObject> waiting =
+                CompletableFuture.supplyAsync(() -> ask(stopping, "last/default", STATE, state));
+        Waiting.until(
+                "it waits",
+                () -> HttpTestServer.json(stopping.get("/api/v1/namespaces/last/delivery"))
+                                .getInteger("applied")
+                        == 1);
+        stopping.close();
+        assertThat(properties(waiting.join())).containsEntry("x", "1");
+    }
+
+    @Test
+    void nothing_is_served_that_is_not_switched_on() {
+        try (HttpTestServer plain = new HttpTestServer()) {
+            assertThat(plain.get("/spring/shop/default").statusCode()).isEqualTo(404);
+        }
+        assertThat(server.get("/spring/shop/default/feature").statusCode()).isEqualTo(404);
+        assertThat(server.get("/spring/sh%20%01op/default").statusCode()).isEqualTo(400);
+    }
+}

@@ -1,0 +1,236 @@
+package io.latchkey.spring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.example.Application;
+import io.latchkey.client.FencingToken;
+import io.latchkey.client.LeaseLostException;
+import io.latchkey.client.LockClient;
+import io.latchkey.client.LockLease;
+import io.latchkey.test.LatchkeyServer;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.Lock;
+import net.javacrumbs.shedlock.core.LockConfiguration;
+import net.javacrumbs.shedlock.core.SimpleLock;
+import net.javacrumbs.shedlock.spring.annotation.EnableSchedulerLock;
+import net.javacrumbs.shedlock.spring.annotation.SchedulerLock;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.springframework.boot.SpringApplication;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.event.EventListener;
+import org.springframework.integration.support.locks.LockRegistry;
+import org.springframework.integration.support.locks.RenewableLockRegistry;
+
+/**
+ * The locks of Spring Integration and ShedLock, in an application that has both, and that signs in and connects by TLS.
+ * The build runs it on two versions of Spring Boot.
+ */
+class ThirdPartyLockProvidersTest {
+    private static final Duration HOUR = Duration.ofHours(1);
+    private static final Path TLS = Path.of("../latchkey-test/src/test/tls");
+    private static final String PASSWORD = "correct horse";
+
+    /** A task as people write them, but for its schedule. */
+    @Configuration
+    @EnableSchedulerLock(defaultLockAtMostFor = "10m")
+    static class Report {
+        private final List<FencingToken> runs = new CopyOnWriteArrayList<>();
+        private final CompletableFuture<String> leading = new CompletableFuture<>();
+        private final LatchkeyLockProvider locks;
+
+        Report(LatchkeyLockProvider locks) {
+            this.locks = locks;
+        }
+
+        @SchedulerLock(name = "report", lockAtLeastFor = "1h", lockAtMostFor = "2h")
+        void write() {
+            runs.add(locks.token());
+        }
+
+        @EventListener
+        void on(Elected term) {
+            leading.complete(term.election());
+        }
+
+        List<FencingToken> runs() {
+            return runs;
+        }
+
+        /** By a method, since ShedLock puts a proxy before this, whose fields are empty. */
+        CompletableFuture<String> leading() {
+            return leading;
+        }
+    }
+
+    private static LatchkeyServer server;
+    private static LockClient other;
+    private static ConfigurableApplicationContext context;
+
+    @BeforeAll
+    static void start() {
+        server = LatchkeyServer.builder()
+                .clientTimeout(Duration.ofSeconds(20))
+                .tls(TLS.resolve("server.crt"), TLS.resolve("server.key"))
+                .start();
+        server.setRole("candidate", "lock election:scheduler");
+        server.addUser("shop", PASSWORD, "service", "candidate");
+        server.setRole("anonymous"); // nothing
+        other = client("other");
+        context = SpringApplication.run(new Class<?>[] {Application.class, Report.class}, new String[] {
+            "--latchkey.servers=" + server.tlsConnectString(),
+            "--latchkey.tls.authority=" + TLS.resolve("server.crt"),
+            "--latchkey.user=shop",
+            "--latchkey.password=" + PASSWORD,
+            "--latchkey.elections=scheduler",
+            "--spring.application.name=shop"
+        });
+    }
+
+    private static LockClient client(String name) {
+        return server.lockClient(name, options -> options.credentials("shop", PASSWORD));
+    }
+
+    @AfterAll
+    static void stop() {
+        context.close();
+        server.close();
+    }
+
+    private static LockRegistry registry() {
+        return context.getBean(LockRegistry.class);
+    }
+
+    @Test
+    void it_is_elected() {
+        assertThat(context.getBean(Report.class).leading().join()).isEqualTo("scheduler");
+    }
+
+    // ---- Spring Integration
+
+    @Test
+    void a_lock_of_the_registry_is_one_for_all_applications_and_reentrant_for_its_thread() throws Exception {
+        registry().obtain(42).lock();
+        Lock again = registry().obtain("42");
+        assertThat(again.tryLock()).isTrue();
+        assertThat(CompletableFuture.supplyAsync(again::tryLock).join()).isFalse();
+        again.unlock();
+        assertThat(other.lock("shop/integration/42").tryAcquire()).isEmpty();
+        again.unlock();
+        other.lock("shop/integration/42").acquire().close();
+        assertThatThrownBy(again::unlock).isInstanceOf(IllegalMonitorStateException.class);
+    }
+
+    @Test
+    void any_object_is_a_key() {
+        for (Object key : List.of("/var/in/a.csv", "订单", List.of("a", 1), "x".repeat(2000), "")) {
+            Lock lock = registry().obtain(key);
+            lock.lock();
+            assertThat(CompletableFuture.supplyAsync(lock::tryLock).join()).isFalse();
+            lock.unlock();
+        }
+        assertThatThrownBy(() -> registry().obtain(new Object())).isInstanceOf(IllegalArgumentException.class);
+        assertThat(registry().obtain(Path.of("a").toString())).hasToString("shop/integration/a");
+    }
+
+    @Test
+    void a_lock_that_was_lost_says_so_once_and_can_be_had_again() throws Exception {
+        RenewableLockRegistry registry = context.getBean(RenewableLockRegistry.class);
+        Lock lock = registry.obtain("leader");
+        assertThatThrownBy(() -> registry.renewLock("leader")).isInstanceOf(IllegalStateException.class);
+        lock.lock();
+        registry.renewLock("leader");
+        LockLease later = context.getBean(LockClient.class).lock("later").acquire();
+        server.expireSession(
+                other.lock("later").inspect().holder().orElseThrow().sessionId());
+        later.lost().toCompletableFuture().join();
+        assertThatThrownBy(() -> registry.renewLock("leader")).isInstanceOf(LeaseLostException.class);
+        assertThatThrownBy(lock::tryLock).isInstanceOf(LeaseLostException.class);
+        assertThatThrownBy(lock::unlock).isInstanceOf(LeaseLostException.class);
+        lock.lock();
+        lock.unlock();
+    }
+
+    // ---- ShedLock
+
+    private static LockConfiguration task(String name, Duration atMost, Duration atLeast) {
+        return new LockConfiguration(Instant.now(), name, atMost, atLeast);
+    }
+
+    /** As if so much time had passed that nobody has it any more. */
+    private static void letTimePass(String task) throws InterruptedException {
+        long until = other.counter("shop/tasks/" + task).get();
+        assertThat(Instant.ofEpochMilli(until)).isAfter(Instant.now().plus(HOUR.dividedBy(2)));
+        assertThat(other.counter("shop/tasks/" + task).compareAndSet(until, 1)).isTrue();
+    }
+
+    /** Waits for it, since who gives a lock back doesn't wait for the servers' answer. */
+    private static void assertIsGivenBack(String lock) throws InterruptedException {
+        LockLease free = other.lock(lock).acquire();
+        assertThat(free.releaseAsync().toCompletableFuture().join()).isTrue();
+    }
+
+    @Test
+    void a_task_has_a_token_and_is_not_run_again_before_lockAtLeastFor() throws Exception {
+        Report report = context.getBean(Report.class);
+        report.write();
+        report.write();
+        assertThat(report.runs()).hasSize(1);
+        assertIsGivenBack("shop/tasks/report");
+        letTimePass("report");
+        report.write();
+        assertThat(report.runs()).hasSize(2);
+        assertThat(report.runs().get(1)).isGreaterThan(report.runs().get(0));
+        assertThatThrownBy(() -> context.getBean(LatchkeyLockProvider.class).token())
+                .isInstanceOf(IllegalStateException.class);
+    }
+
+    @Test
+    void the_task_of_an_application_that_died_stays_locked_for_lockAtMostFor() throws Exception {
+        LockClient dying = client("dying");
+        LatchkeyLockProvider first = new LatchkeyLockProvider(dying, "shop/tasks");
+        LatchkeyLockProvider second = new LatchkeyLockProvider(other, "shop/tasks");
+        assertThat(first.lock(task("died", HOUR, Duration.ZERO))).isPresent();
+        FencingToken before = first.token();
+        assertThat(second.lock(task("died", HOUR, Duration.ZERO))).isEmpty();
+        server.expireSession(dying);
+        try (LockLease free = other.lock("shop/tasks/died").acquire()) {
+            assertThat(free.isValid()).isTrue();
+        }
+        assertThat(second.lock(task("died", HOUR, Duration.ZERO))).isEmpty();
+        letTimePass("died");
+        assertThat(second.lock(task("died", HOUR, Duration.ZERO))).isPresent();
+        assertThat(second.token()).isGreaterThan(before);
+    }
+
+    /** Asks again as long as it is taken. */
+    private static SimpleLock await(LatchkeyLockProvider locks, LockConfiguration task) {
+        Optional<SimpleLock> lock = Optional.empty();
+        while (lock.isEmpty()) {
+            lock = locks.lock(task);
+        }
+        return lock.get();
+    }
+
+    @Test
+    void a_task_that_takes_too_long_loses_its_lock_unless_it_is_extended() {
+        LatchkeyLockProvider slow = context.getBean(LatchkeyLockProvider.class);
+        LatchkeyLockProvider next = new LatchkeyLockProvider(other, "shop/tasks");
+        SimpleLock late = await(slow, task("slow", Duration.ofMillis(300), Duration.ZERO));
+        SimpleLock taken = await(next, task("slow", HOUR, Duration.ZERO));
+        assertThat(late.extend(HOUR, Duration.ZERO)).isEmpty();
+        SimpleLock extended = taken.extend(HOUR, Duration.ZERO).orElseThrow();
+        assertThat(slow.lock(task("slow", HOUR, Duration.ZERO))).isEmpty();
+        extended.unlock();
+        slow.lock(task("slow", HOUR, Duration.ZERO)).orElseThrow().unlock();
+    }
+}

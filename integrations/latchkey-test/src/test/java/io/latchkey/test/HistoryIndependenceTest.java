@@ -1,0 +1,137 @@
+package io.latchkey.test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.latchkey.client.ConfigClient;
+import io.latchkey.client.ConfigDefault;
+import io.latchkey.client.ConfigFormatException;
+import io.latchkey.client.ConfigRelease;
+import io.latchkey.client.ConfigValue;
+import io.latchkey.client.ConfigView;
+import io.latchkey.client.ViewOptions;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+/**
+ * After any sequence of good and bad releases, a view that has followed all of them has what one has that is opened
+ * now, or says which keys are not in use.
+ */
+@LatchkeyTest
+class HistoryIndependenceTest {
+    private static final int SEEDS = 20;
+    private static final int RELEASES = 60;
+    private static final int FAULT_PERCENT = 12;
+    private static final List<String> KEYS = List.of(
+            "pool.min", "pool/max", "pool.pause", "pool.hosts", "pool.limits.eu", "limit", "host", "app.yaml", "url");
+
+    record Pool(
+            @ConfigDefault("1") int min,
+            @ConfigDefault("9") int max,
+            @ConfigDefault("2s") Duration pause,
+            List<Integer> hosts,
+            Map<String, Integer> limits) {
+        Pool {
+            if (min > max) {
+                throw new IllegalArgumentException("min is above max");
+            }
+        }
+    }
+
+    /** What an application has made of a view. */
+    private static final class Held {
+        private final ConfigView view;
+        private final List<ConfigValue<?>> values = new ArrayList<>();
+
+        /** @throws ConfigFormatException if there can be no such record */
+        Held(ConfigView view) {
+            this.view = view;
+            values.add(view.value("limit", Integer.class, 3));
+            values.add(view.value("limit", Long.class, 6L));
+            values.add(view.value("url", String.class, "none"));
+            values.add(view.value("app.yaml").at("db.max", int.class, 4));
+            values.add(view.value("app.yaml").at("db.min", int.class, 5));
+            values.add(view.bind("pool", Pool.class));
+        }
+
+        List<Object> now() {
+            List<Object> now = new ArrayList<>();
+            values.forEach(value -> now.add(value.get()));
+            return now;
+        }
+    }
+
+    private static ConfigView open(ConfigClient client, String namespace) throws InterruptedException {
+        return client.view(namespace, ViewOptions.defaults().withPlaceholders()).ready(Waiting.DEADLINE);
+    }
+
+    @Test
+    void it_has_what_a_fresh_one_has_or_names_the_difference(
+            LatchkeyServer server, ConfigClient admin, ConfigClient service, ConfigClient other) throws Exception {
+        for (long seed = 1; seed <= SEEDS; seed++) {
+            Random random = new Random(seed);
+            String namespace = "lived" + seed;
+            Map<String, String> published = new TreeMap<>();
+            Held lived = new Held(open(service, namespace));
+            for (int i = 0; i < RELEASES; i++) {
+                long zxid = release(admin, namespace, published, random, i);
+                Waiting.until("it is here", () -> lived.view.zxid() >= zxid);
+                compare("seed " + seed + ", release " + i + ", " + published, lived, other, namespace);
+            }
+            lived.view.close();
+        }
+    }
+
+    private static long release(
+            ConfigClient admin, String namespace, Map<String, String> published, Random random, int number)
+            throws Exception {
+        ConfigRelease release = admin.release().put(namespace + "/tick", "" + number);
+        Map<String, String> changes = new TreeMap<>();
+        for (int i = random.nextInt(3); i >= 0; i--) {
+            String key = KEYS.get(random.nextInt(KEYS.size()));
+            changes.put(key, random.nextInt(6) == 0 ? "" : value(key, random));
+        }
+        changes.forEach((key, value) -> {
+            if (!value.isEmpty()) {
+                release.put(namespace + "/" + key, value);
+                published.put(key, value);
+            } else if (published.remove(key) != null) {
+                release.remove(namespace + "/" + key);
+            }
+        });
+        return Waiting.get(release.publish());
+    }
+
+    private static String value(String key, Random random) {
+        boolean bad = random.nextInt(100) < FAULT_PERCENT;
+        int number = random.nextInt(2, 9);
+        return switch (key) {
+            case "app.yaml" -> "db: {max: %s, min: %d%s".formatted(bad ? "many" : number, number, bad ? "" : "}");
+            case "url" -> bad ? "${nothing}" : "http://${host:here}:" + number;
+            case "pool.pause" -> bad ? "soon" : number + "s";
+            case "pool.hosts" -> bad ? "a" : number + ", 1";
+            default -> bad ? "many" : "" + number;
+        };
+    }
+
+    private static void compare(String when, Held lived, ConfigClient other, String namespace) throws Exception {
+        lived.now();
+        try (ConfigView view = open(other, namespace)) {
+            Held fresh = new Held(view);
+            if (view.refused().isEmpty()) {
+                assertThat(lived.view.refused()).as(when).isEmpty();
+                assertThat(lived.now()).as(when).isEqualTo(fresh.now());
+            } else {
+                assertThat(lived.view.refused().keySet())
+                        .as(when)
+                        .isEqualTo(view.refused().keySet());
+            }
+        } catch (ConfigFormatException e) { // there is no such record
+            assertThat(lived.view.refused()).as(when).isNotEmpty();
+        }
+    }
+}

@@ -1,0 +1,70 @@
+package io.latchkey.test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.latchkey.client.ConfigClient;
+import io.latchkey.client.ConfigDefault;
+import io.latchkey.client.ConfigView;
+import io.latchkey.client.WhyUnused;
+import java.time.Duration;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** That one part of an application uses a value does not hide that another does not. */
+@LatchkeyTest
+class RejectedValuesTest {
+    record Range(
+            @ConfigDefault("0") int min,
+            @ConfigDefault("99") int max) {}
+
+    @Test
+    void each_type_as_which_a_key_is_read_counts(ConfigClient admin, ConfigClient service) throws Exception {
+        try (ConfigView view = service.view("types").ready(Waiting.DEADLINE)) {
+            view.value("limit", Integer.class, 1);
+            view.value("limit", Duration.class, Duration.ZERO);
+            Waiting.get(admin.publish("types/limit", "5s"));
+            Waiting.until(
+                    "it is refused", () -> view.refused().equals(Map.of("limit", "cannot be converted to Integer")));
+            Waiting.get(admin.remove("types/limit"));
+            Waiting.until("nothing is refused", () -> view.refused().isEmpty());
+        }
+    }
+
+    @Test
+    void a_listener_that_throws_has_refused_all_keys_of_the_record(ConfigClient admin, ConfigClient service)
+            throws Exception {
+        try (ConfigView view = service.view("told").ready(Waiting.DEADLINE)) {
+            view.bind("range", Range.class).onChange((before, now) -> {
+                if (now.min() == 7) {
+                    throw new IllegalStateException("on purpose");
+                }
+            });
+            Waiting.get(admin.release()
+                    .put("told/range.min", "7")
+                    .put("told/range.max", "9")
+                    .put("told/other", "1")
+                    .publish());
+            Waiting.until("both are refused", () -> view.refused().size() == 2);
+            assertThat(view.refused()).containsOnlyKeys("range.min", "range.max");
+            Waiting.get(admin.publish("told/range.min", "6"));
+            Waiting.until("both are in use", () -> view.refused().isEmpty());
+        }
+    }
+
+    @Test
+    void the_application_refuses_and_accepts_by_itself(ConfigClient admin, ConfigClient service) throws Exception {
+        Waiting.get(admin.publish("own/pool.max", "20"));
+        try (ConfigView view = service.view("own").ready(Waiting.DEADLINE)) {
+            String reason = WhyUnused.RESTART.because("the pool is made at the start");
+            view.refuse("pool.max", reason);
+            assertThat(view.refused()).isEqualTo(Map.of("pool.max", "needs a restart: the pool is made at the start"));
+            assertThat(WhyUnused.of(reason)).isEqualTo(WhyUnused.RESTART);
+            view.accept("pool.max");
+            assertThat(view.refused()).isEmpty();
+            view.refuse("pool.max", "more than the database takes");
+            Waiting.get(admin.publish("own/pool.max", "10"));
+            Waiting.until(
+                    "it has counted for the other value", () -> view.refused().isEmpty());
+        }
+    }
+}

@@ -1,0 +1,82 @@
+package io.latchkey.test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.latchkey.client.ClientOptions;
+import io.latchkey.client.ConfigClient;
+import io.latchkey.client.LockClient;
+import java.io.File;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A program is stopped by a signal, and has not closed its clients. */
+@LatchkeyTest
+class ShutdownHookTest {
+    /** Ends when somebody makes the file, and works under a lock until then, as the hooks of applications do. */
+    static final class Program {
+        private Program() {}
+
+        public static void main(String[] args) throws Exception {
+            ClientOptions options =
+                    ClientOptions.builder(args[0]).owner("program").build();
+            LockClient locks = LockClient.connect(options);
+            locks.lock("work").acquire();
+            Path end = Path.of(args[1]);
+            Runtime.getRuntime().addShutdownHook(new Thread(() -> {
+                while (!Files.exists(end)) {
+                    LockSupport.parkNanos(1_000_000);
+                }
+            }));
+            ConfigClient.connect(options).view("orders").ready(Waiting.DEADLINE);
+            new CountDownLatch(1).await();
+        }
+    }
+
+    private static String followers(LatchkeyServer server) {
+        URI uri = URI.create(server.httpUrl() + "/api/v1/namespaces/orders/delivery");
+        return HttpClient.newHttpClient()
+                .sendAsync(HttpRequest.newBuilder(uri).build(), BodyHandlers.ofString())
+                .join()
+                .body();
+    }
+
+    @Test
+    void it_says_goodbye_and_keeps_its_locks_until_it_ends(
+            LatchkeyServer server, ConfigClient admin, LockClient other, @TempDir Path dir) throws Exception {
+        Waiting.get(admin.publish("orders/pool.max", "20"));
+        Path end = dir.resolve("end");
+        Process program = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        Program.class.getName(),
+                        server.connectString(),
+                        end.toString())
+                .redirectErrorStream(true)
+                .redirectOutput(new File(dir.toFile(), "log"))
+                .start();
+        try {
+            Waiting.until("it follows", () -> followers(server).contains("\"instance\":\"program\""));
+            program.destroy();
+            Waiting.until("it has said goodbye", () -> !followers(server).contains("\"instance\":\"program\""));
+            assertThat(program.isAlive()).isTrue();
+            assertThat(other.lock("work").tryAcquire())
+                    .as("somebody works under it")
+                    .isEmpty();
+            Files.createFile(end);
+            assertThat(program.waitFor(Waiting.DEADLINE.toSeconds(), TimeUnit.SECONDS))
+                    .isTrue();
+        } finally {
+            program.destroyForcibly();
+        }
+    }
+}

@@ -1,0 +1,125 @@
+package io.latchkey.migration.zookeeper;
+
+import io.latchkey.zab.tree.Acl;
+import io.latchkey.zab.tree.Id;
+import java.io.BufferedInputStream;
+import java.io.ByteArrayInputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.Serial;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.zip.Adler32;
+import java.util.zip.CheckedInputStream;
+import org.jspecify.annotations.Nullable;
+
+/** Reads fields from ZooKeeper's files, and computes the checksum of all that was read. */
+final class JuteFileReader {
+    /** ZooKeeper is never configured to accept longer fields, so a file with a longer one is damaged. */
+    static final int FIELD_BYTES_MAX = 256 << 20;
+
+    private static final int BUFFER_BYTES = 1 << 16;
+
+    private final CheckedInputStream in;
+    private final ByteBuffer number = ByteBuffer.allocate(Long.BYTES);
+    private long position;
+
+    JuteFileReader(InputStream in) {
+        this.in = new CheckedInputStream(new BufferedInputStream(in, BUFFER_BYTES), new Adler32());
+    }
+
+    /** Reads from these bytes only. */
+    JuteFileReader(byte[] bytes) {
+        this.in = new CheckedInputStream(new ByteArrayInputStream(bytes), new Adler32());
+    }
+
+    /** How many bytes were read. */
+    long position() {
+        return position;
+    }
+
+    /** How many bytes are left, of a record that is completely in memory. */
+    int left() throws IOException {
+        return in.available();
+    }
+
+    /** Adler-32 of all that was read. */
+    long checksum() {
+        return in.getChecksum().getValue();
+    }
+
+    int int8() throws IOException {
+        return number(Byte.BYTES).get(0);
+    }
+
+    boolean bool() throws IOException {
+        return int8() != 0;
+    }
+
+    int int32() throws IOException {
+        return number(Integer.BYTES).getInt(0);
+    }
+
+    long int64() throws IOException {
+        return number(Long.BYTES).getLong(0);
+    }
+
+    byte @Nullable [] buffer() throws IOException {
+        int length = int32();
+        return length == -1 ? null : bytes(length);
+    }
+
+    /** Reads a string; "" in place of null. */
+    String string() throws IOException {
+        return string(int32());
+    }
+
+    /** @param length in bytes, -1 for null */
+    String string(int length) throws IOException {
+        return length == -1 ? "" : new String(bytes(length), StandardCharsets.UTF_8);
+    }
+
+    List<Acl> acl() throws IOException {
+        int count = int32();
+        List<Acl> acl = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            int perms = int32();
+            acl.add(new Acl(perms, new Id(string(), string())));
+        }
+        return acl.equals(Acl.OPEN) ? Acl.OPEN : List.copyOf(acl);
+    }
+
+    private ByteBuffer number(int bytes) throws IOException {
+        advance(in.readNBytes(number.array(), 0, bytes), bytes);
+        return number;
+    }
+
+    private byte[] bytes(int length) throws IOException {
+        if (length < 0 || length > FIELD_BYTES_MAX) {
+            throw new DamagedFile("invalid field length " + length + " at offset " + (position - Integer.BYTES));
+        }
+        byte[] bytes = in.readNBytes(length); // allocates more only if the bytes are there
+        advance(bytes.length, length);
+        return bytes;
+    }
+
+    private void advance(int read, int wanted) throws EOFException {
+        position += read;
+        if (read < wanted) {
+            throw new EOFException("unexpected end of file at offset " + position);
+        }
+    }
+
+    /** A file does not have the form in which ZooKeeper writes it. */
+    static final class DamagedFile extends IOException {
+        @Serial
+        private static final long serialVersionUID = 1L;
+
+        DamagedFile(String what) {
+            super(what);
+        }
+    }
+}

@@ -1,0 +1,44 @@
+package io.latchkey.migration.zookeeper.live;
+
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/** Tells the operator that an ensemble does not answer: for how long, why, and what can be done. */
+final class OutageReporter {
+    private static final long FIRST_SECONDS = 3;
+    private static final long PAUSE_SECONDS_MAX = 60;
+
+    private final EnsembleConnection remote;
+    private final Consumer<String> say;
+    private long beginNanos;
+    /** When to tell next; 0 while there is a connection. */
+    private long nextSeconds;
+
+    OutageReporter(EnsembleConnection remote, Consumer<String> say) {
+        this.remote = remote;
+        this.say = say;
+    }
+
+    /** To be called again and again. */
+    void look() {
+        if (remote.connected()) {
+            if (nextSeconds > FIRST_SECONDS) {
+                say.accept(remote.name + " is responding again");
+            }
+            nextSeconds = 0;
+            return;
+        }
+        long now = System.nanoTime();
+        if (nextSeconds == 0) {
+            beginNanos = now;
+            nextSeconds = FIRST_SECONDS;
+        }
+        long seconds = TimeUnit.NANOSECONDS.toSeconds(now - beginNanos);
+        if (seconds >= nextSeconds) {
+            say.accept(String.format(
+                    "waiting for %s for %d s (%s). The copy resumes when it responds; press Ctrl-C to abort",
+                    remote.place(), seconds, remote.trouble()));
+            nextSeconds = seconds + Math.min(seconds, PAUSE_SECONDS_MAX);
+        }
+    }
+}

@@ -1,0 +1,228 @@
+package io.latchkey.client.internal.binding;
+
+import java.io.IOException;
+import java.io.StringReader;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.yaml.snakeyaml.LoaderOptions;
+import org.yaml.snakeyaml.Yaml;
+import org.yaml.snakeyaml.error.MarkedYAMLException;
+import org.yaml.snakeyaml.error.YAMLException;
+import org.yaml.snakeyaml.nodes.MappingNode;
+import org.yaml.snakeyaml.nodes.Node;
+import org.yaml.snakeyaml.nodes.NodeTuple;
+import org.yaml.snakeyaml.nodes.ScalarNode;
+import org.yaml.snakeyaml.nodes.SequenceNode;
+import org.yaml.snakeyaml.nodes.Tag;
+
+/** Reads documents. The end of a key says of which form its value is. Any thread. */
+public enum DocumentParser {
+    /** As {@link Properties} reads it. */
+    PROPERTIES(Pattern.compile("(?i).*\\.properties")) {
+        @Override
+        PropertyTree parse(String text) throws ValueConversionException {
+            Properties all = new Properties();
+            try {
+                all.load(new StringReader(text));
+            } catch (IOException | IllegalArgumentException e) {
+                throw new ValueConversionException(
+                        "", "contains a \\u that is not followed by four hexadecimal digits");
+            }
+            PropertyTree tree = new PropertyTree("");
+            all.stringPropertyNames()
+                    .forEach(name -> tree.at(PropertyTree.levels(name), name).set(all.getProperty(name)));
+            return tree;
+        }
+    },
+    /** With SnakeYAML, if the application has that. */
+    YAML(Pattern.compile("(?i).*\\.ya?ml")) {
+        @Override
+        PropertyTree parse(String text) throws ValueConversionException {
+            return new YamlText().parse(text);
+        }
+    },
+    /** YAML, but for one escape, and for tabs, which JSON has only where spaces may be. */
+    JSON(Pattern.compile("(?i).*\\.json")) {
+        @Override
+        PropertyTree parse(String text) throws ValueConversionException {
+            String plain = text.replace('\t', ' ');
+            return new YamlText()
+                    .parse(ESCAPE.matcher(plain)
+                            .replaceAll(found -> found.group().equals("\\/") ? "/" : "$0"));
+        }
+    };
+
+    private static final Pattern ESCAPE = Pattern.compile("\\\\.");
+
+    private final Pattern names;
+
+    DocumentParser(Pattern names) {
+        this.names = names;
+    }
+
+    /**
+     * By the name of a key.
+     *
+     * @throws IllegalArgumentException if it does not tell
+     * @throws IllegalStateException    if the application lacks the library for this form
+     */
+    public static DocumentParser of(String key) {
+        for (DocumentParser form : values()) {
+            if (form.names.matcher(key).matches()) {
+                form.check(key);
+                return form;
+            }
+        }
+        throw new IllegalArgumentException("document key " + key + " must end in .properties, .yaml, .yml or .json");
+    }
+
+    private void check(String key) {
+        try {
+            parse("");
+        } catch (NoClassDefFoundError e) {
+            throw new IllegalStateException(
+                    "reading " + key + " requires org.yaml:snakeyaml 2.0 or later on the classpath", e);
+        } catch (ValueConversionException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    abstract PropertyTree parse(String text) throws ValueConversionException;
+
+    /**
+     * Reads one.
+     *
+     * @throws ValueConversionException if it has an error; the message has the line, and nothing of the text
+     */
+    public PropertyTree read(String text) throws ValueConversionException {
+        return parse(text);
+    }
+
+    /**
+     * Reads YAML, for applications that have SnakeYAML; only this class knows it. Scalars stay the texts that they are:
+     * {@code 1.10} is no number before somebody asks for one. For one document.
+     */
+    private static final class YamlText {
+        /** What aliases may make of a document. */
+        private static final int PLACES_MAX = 1_000_000;
+
+        private final IdentityHashMap<Node, Part> done = new IdentityHashMap<>();
+
+        /** @param places in the tree; 0 while it is being made */
+        private record Part(PropertyTree tree, int places) {}
+
+        PropertyTree parse(String text) throws ValueConversionException {
+            LoaderOptions options = new LoaderOptions();
+            options.setMaxAliasesForCollections(Integer.MAX_VALUE); // what they make is counted here
+            Node root;
+            try {
+                root = new Yaml(options).compose(new StringReader(text));
+            } catch (MarkedYAMLException e) {
+                int line = e.getProblemMark() == null ? 0 : e.getProblemMark().getLine();
+                int column = e.getProblemMark() == null ? 0 : e.getProblemMark().getColumn();
+                throw new ValueConversionException(
+                        "",
+                        "has a syntax error at line " + (line + 1) + ", column " + (column + 1) + ": "
+                                + e.getProblem());
+            } catch (YAMLException e) {
+                String message = String.valueOf(e.getMessage());
+                throw new ValueConversionException(
+                        "", "cannot be parsed: " + message.lines().findFirst().orElse(""));
+            }
+            return root == null ? new PropertyTree("") : part(root, "").tree();
+        }
+
+        private Part part(Node node, String path) throws ValueConversionException {
+            Part known = done.get(node);
+            if (known != null && known.places() == 0) {
+                throw new ValueConversionException("", "contains a recursive alias" + line(node));
+            }
+            if (known != null) {
+                return known;
+            }
+            PropertyTree tree = new PropertyTree(path + line(node));
+            done.put(node, new Part(tree, 0));
+            int places = 1;
+            if (node instanceof ScalarNode scalar && !scalar.getTag().equals(Tag.NULL)) {
+                tree.set(scalar.getValue());
+            } else if (node instanceof SequenceNode sequence) {
+                List<Node> items = sequence.getValue();
+                for (int i = 0; i < items.size(); i++) {
+                    places = add(tree, String.valueOf(i), part(items.get(i), path + "[" + i + "]"), places);
+                }
+            } else if (node instanceof MappingNode mapping) {
+                places = fill(tree, mapping, path, places);
+            }
+            Part made = new Part(tree, places);
+            done.put(node, made);
+            return made;
+        }
+
+        private int fill(PropertyTree tree, MappingNode mapping, String path, int before)
+                throws ValueConversionException {
+            int places = before;
+            for (NodeTuple each : mapping.getValue()) {
+                if (!(each.getKeyNode() instanceof ScalarNode name)) {
+                    throw new ValueConversionException(
+                            "", "contains a mapping key that is not a scalar" + line(each.getKeyNode()));
+                }
+                if (name.getTag().equals(Tag.MERGE)) {
+                    continue;
+                }
+                if (tree.below.containsKey(name.getValue())) {
+                    throw new ValueConversionException(
+                            "", "contains the duplicate key " + name.getValue() + line(name));
+                }
+                String below = path.isEmpty() ? name.getValue() : path + "." + name.getValue();
+                places = add(tree, name.getValue(), part(each.getValueNode(), below), places);
+            }
+            for (NodeTuple each : mapping.getValue()) {
+                if (each.getKeyNode().getTag().equals(Tag.MERGE)) {
+                    places = merge(tree, each.getValueNode(), path, places);
+                }
+            }
+            return places;
+        }
+
+        /** What {@code <<} names; the names that are there already win. */
+        private int merge(PropertyTree tree, Node from, String path, int before) throws ValueConversionException {
+            int places = before;
+            if (from instanceof SequenceNode several) {
+                for (Node each : several.getValue()) {
+                    places = merge(tree, each, path, places);
+                }
+                return places;
+            }
+            Part part = part(from, path);
+            for (Map.Entry<String, PropertyTree> each : part.tree().below.entrySet()) {
+                if (!tree.below.containsKey(each.getKey())) {
+                    tree.below.put(each.getKey(), each.getValue());
+                }
+            }
+            return bounded(places, part.places());
+        }
+
+        private static int add(PropertyTree tree, String name, Part part, int places) throws ValueConversionException {
+            tree.below.put(name, part.tree());
+            return bounded(places, part.places());
+        }
+
+        private static int bounded(int places, int more) throws ValueConversionException {
+            if (places + more > PLACES_MAX) {
+                throw new ValueConversionException(
+                        "", "expands to more than " + PLACES_MAX + " values through aliases");
+            }
+            return places + more;
+        }
+
+        private static String line(@Nullable Node node) {
+            return node == null || node.getStartMark() == null
+                    ? ""
+                    : " (line " + (node.getStartMark().getLine() + 1) + ")";
+        }
+    }
+}

@@ -1,0 +1,158 @@
+package io.latchkey.client.internal.binding;
+
+import io.latchkey.client.ByteSize;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.lang.reflect.Type;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Turns one text into one value. Any thread. */
+public final class ScalarConverter {
+    private static final Pattern DURATION = Pattern.compile("(\\d{1,15})\\s*(ms|s|m|h|d)");
+    private static final Map<Class<?>, Function<String, Object>> PARSERS = Map.of(
+            String.class, text -> text,
+            Integer.class, text -> Integer.valueOf(text.strip()),
+            Long.class, text -> Long.valueOf(text.strip()),
+            Double.class, text -> Double.valueOf(text.strip()),
+            Boolean.class, ScalarConverter::parseBoolean,
+            Duration.class, ScalarConverter::parseDuration,
+            ByteSize.class, ByteSize::of,
+            Path.class, text -> Path.of(text.strip()),
+            URI.class, text -> URI.create(text.strip()));
+    private static final Map<Class<?>, String> WANTED = Map.of(
+            Integer.class, "a 32-bit integer",
+            Long.class, "a 64-bit integer",
+            Double.class, "a number",
+            Boolean.class, "true or false",
+            Duration.class, "a duration such as 250ms, 2s, 5m, 1h, 7d or PT1M30S",
+            ByteSize.class, "a size such as 64KB, 10MB or 2GB");
+    private static final Map<Class<?>, Class<?>> BOXES = Map.of(
+            int.class, Integer.class, long.class, Long.class, double.class, Double.class, boolean.class, Boolean.class);
+
+    private ScalarConverter() {}
+
+    /** The class of what {@link #parse} returns: for {@code int} it is Integer. */
+    @SuppressWarnings("unchecked") // int.class is a Class<Integer>
+    public static <T> Class<T> boxed(Class<T> type) {
+        return (Class<T>) BOXES.getOrDefault(type, type);
+    }
+
+    /** Whether a single text can be of that type. */
+    public static boolean knows(Class<?> type) {
+        return PARSERS.containsKey(boxed(type)) || type.isEnum() || factory(type) != null;
+    }
+
+    /**
+     * Converts.
+     *
+     * @param type a boxed one
+     * @return null if the text is no value of the type
+     * @throws IllegalArgumentException when the type is not supported
+     */
+    public static @Nullable Object parse(String text, Class<?> type) {
+        Function<String, Object> parser = PARSERS.get(type);
+        try {
+            if (parser != null) {
+                return parser.apply(text);
+            }
+        } catch (IllegalArgumentException | ArithmeticException | DateTimeException e) {
+            return null;
+        }
+        if (type.isEnum()) {
+            return parseEnum(text.strip(), type);
+        }
+        Method factory = factory(type);
+        if (factory == null) {
+            throw new IllegalArgumentException("cannot convert to " + type.getName());
+        }
+        try {
+            return factory.invoke(null, text.strip());
+        } catch (InvocationTargetException e) {
+            return null;
+        } catch (IllegalAccessException e) {
+            throw new IllegalArgumentException("cannot convert to " + type.getName() + " because it is not public", e);
+        }
+    }
+
+    /** Converts to a type that {@link #knows} or to a {@link ListParser}; null if the text is no such value. */
+    public static @Nullable Object parse(String text, Type type) {
+        return type instanceof ListParser list ? list.parse(text) : parse(text, boxed((Class<?>) type));
+    }
+
+    /** What the text should have been, for people. */
+    public static String wanted(Type type) {
+        if (!(type instanceof Class<?> known)) {
+            return type.toString();
+        }
+        Class<?> boxed = boxed(known);
+        return boxed.isEnum()
+                ? "one of " + Arrays.toString(boxed.getEnumConstants())
+                : WANTED.getOrDefault(boxed, "a " + boxed.getSimpleName());
+    }
+
+    /** Its name in short, for people. */
+    public static String nameOf(Type type) {
+        return type instanceof Class<?> known ? known.getSimpleName() : type.toString();
+    }
+
+    /** By which a class makes a value of text, as that of LocalDate does. */
+    private static @Nullable Method factory(Class<?> type) {
+        return Stream.of("of", "valueOf", "parse")
+                .flatMap(name -> Arrays.stream(type.getMethods())
+                        .filter(method -> method.getName().equals(name) && isFactory(method, type)))
+                .findFirst()
+                .orElse(null);
+    }
+
+    private static boolean isFactory(Method method, Class<?> type) {
+        return Modifier.isStatic(method.getModifiers())
+                && method.getReturnType() == type
+                && method.getParameterCount() == 1
+                && method.getParameterTypes()[0].isAssignableFrom(String.class)
+                && method.getParameterTypes()[0] != Object.class;
+    }
+
+    private static Object parseBoolean(String text) {
+        return switch (text.strip().toLowerCase(Locale.ROOT)) {
+            case "true" -> true;
+            case "false" -> false;
+            default -> throw new IllegalArgumentException("must be true or false");
+        };
+    }
+
+    private static Object parseDuration(String text) {
+        Matcher simple = DURATION.matcher(text.strip());
+        if (!simple.matches()) {
+            return Duration.parse(text.strip());
+        }
+        long amount = Long.parseLong(simple.group(1));
+        return switch (simple.group(2)) {
+            case "ms" -> Duration.ofMillis(amount);
+            case "s" -> Duration.ofSeconds(amount);
+            case "m" -> Duration.ofMinutes(amount);
+            case "h" -> Duration.ofHours(amount);
+            default -> Duration.ofDays(amount);
+        };
+    }
+
+    private static @Nullable Object parseEnum(String text, Class<?> type) {
+        for (Object constant : type.getEnumConstants()) {
+            if (((Enum<?>) constant).name().equalsIgnoreCase(text)) {
+                return constant;
+            }
+        }
+        return null;
+    }
+}

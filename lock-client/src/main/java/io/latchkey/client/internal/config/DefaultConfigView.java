@@ -1,0 +1,572 @@
+package io.latchkey.client.internal.config;
+
+import io.latchkey.client.ConfigChange;
+import io.latchkey.client.ConfigCipher;
+import io.latchkey.client.ConfigDocument;
+import io.latchkey.client.ConfigEntry;
+import io.latchkey.client.ConfigFormatException;
+import io.latchkey.client.ConfigListener;
+import io.latchkey.client.ConfigValue;
+import io.latchkey.client.ConfigView;
+import io.latchkey.client.ConnectionState;
+import io.latchkey.client.Registration;
+import io.latchkey.client.ServiceUnavailableException;
+import io.latchkey.client.ViewOptions;
+import io.latchkey.client.WhyUnused;
+import io.latchkey.client.internal.binding.ListParser;
+import io.latchkey.client.internal.binding.ScalarConverter;
+import io.latchkey.client.internal.session.SerialTaskRunner.SerialExecutor;
+import io.latchkey.client.internal.session.SharedClientState;
+import io.latchkey.client.internal.session.SubscribeRequest;
+import io.latchkey.client.internal.snapshot.ConfigSnapshotFile;
+import io.latchkey.client.internal.snapshot.FailoverFile;
+import io.latchkey.client.internal.watch.TreeWatches;
+import io.latchkey.client.session.Loop;
+import io.latchkey.protocol.DeliveryRemark;
+import java.lang.reflect.Type;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A view on a mirror: conversions and listeners. */
+public final class DefaultConfigView implements ConfigView {
+    private static final Logger LOG = LoggerFactory.getLogger(DefaultConfigView.class);
+    private static final long LISTENER_SECONDS = 10;
+    private static final int SHOWN_MAX = 80;
+    private static final int REFUSED_MAX = 100;
+
+    private final SharedClientState core;
+    private final KeyPath prefix;
+    private final ViewOptions options;
+    private final Map<String, String> fixed;
+    private final @Nullable ConfigCipher cipher;
+    private final @Nullable SnapshotPersister snapshots;
+    private final KeyCache mirror;
+    private final LocalKeyTable store;
+    private final ValueResolver layers;
+    /** What each part of the application refuses. */
+    final RejectedValues refusals = new RejectedValues(this::present, this::refusalsChanged);
+
+    // Notes do not reject a value, but like rejections they apply only to the value that they were made for.
+    private final RejectedValues unconfirmed = new RejectedValues(this::present, this::refusalsChanged);
+    private final RejectedValues unread = new RejectedValues(this::present, this::refusalsChanged);
+
+    private final KeyTypeRegistry uses = new KeyTypeRegistry(refusals);
+
+    /** Records that the application has asked for. They follow as long as the view does. */
+    private final Map<Binding, LiveRecord<?>> records = new ConcurrentHashMap<>();
+
+    private final Map<String, LiveDocument> documents = new ConcurrentHashMap<>();
+
+    private record Binding(String prefix, Class<?> type) {}
+
+    private final List<ListenerDispatcher> listeners = new CopyOnWriteArrayList<>();
+    private final SerialExecutor turns;
+    /** Keys whose values are no text, each with the last value that the log has named. */
+    private final Map<String, Long> leftOut = new ConcurrentHashMap<>();
+
+    private Loop.@Nullable Timer looking; // loop only
+    /** Zxid up to which the copy has everything; loop only. */
+    private long completed;
+
+    private DefaultConfigView(SharedClientState core, TreeWatches trees, KeyPath prefix, ViewOptions options) {
+        this.core = core;
+        this.options = options;
+        this.prefix = prefix;
+        Path failover = core.options().failoverFile();
+        this.fixed = failover == null ? Map.of() : FailoverFile.read(failover, prefix.key());
+        this.cipher = options.cipher() == null ? core.options().cipher() : options.cipher();
+        this.layers = new ValueResolver(fixed, cipher, options.placeholders());
+        this.store = new LocalKeyTable(layers, this::tell, this::keep);
+        Path dir = core.options().snapshotDir();
+        this.snapshots = dir == null ? null : new SnapshotPersister(core, dir, prefix, store::published);
+        this.mirror = new KeyCache(core, trees, prefix, store, this::refusedNow, this::complete);
+        this.turns = new SerialExecutor(core.callbacks());
+    }
+
+    /** Opens a view, which begins to read at once. Any thread. */
+    public static DefaultConfigView open(
+            SharedClientState core, TreeWatches trees, KeyPath prefix, ViewOptions options) {
+        DefaultConfigView view = new DefaultConfigView(core, trees, prefix, options);
+        view.begin();
+        return view;
+    }
+
+    /** The same, with a listener that is there before the first value. */
+    public static DefaultConfigView open(
+            SharedClientState core,
+            TreeWatches trees,
+            KeyPath prefix,
+            ViewOptions options,
+            ConfigListener listener,
+            Executor executor) {
+        DefaultConfigView view = new DefaultConfigView(core, trees, prefix, options);
+        view.onChange(listener, executor);
+        view.begin();
+        return view;
+    }
+
+    private void begin() {
+        if (!fixed.isEmpty()) {
+            LOG.warn(
+                    "{}: the failover file {} overrides {}; published values of these keys are ignored",
+                    prefix.key(),
+                    core.options().failoverFile(),
+                    fixed.keySet());
+        }
+        var unused = store.ready.thenRun(this::judge);
+        core.onLoop(this::start);
+    }
+
+    /** All values have been read for the first time. */
+    private void judge() {
+        String reason = WhyUnused.OVERRIDDEN.because("the application's failover file");
+        fixed.keySet().forEach(key -> refuse(fixed, key, reason));
+        store.entries.forEach(uses::changed);
+    }
+
+    private void start() {
+        mirror.start();
+        if (snapshots != null && core.session().state() == ConnectionState.CONNECTING) {
+            core.callbacks().execute(this::load); // no server has ever answered this client
+        }
+    }
+
+    /** What the servers say of a key, whatever the application sees; null if it is not published. */
+    private @Nullable StoredValue published(String key) {
+        return fixed.containsKey(key) ? layers.hidden(key) : present(key);
+    }
+
+    private void keep() {
+        if (snapshots != null) {
+            snapshots.changed();
+        }
+    }
+
+    /** Has the values of the snapshot until a server answers. Returns whether there is one. */
+    private boolean load() {
+        ConfigSnapshotFile.Contents saved = snapshots == null ? null : snapshots.read();
+        if (saved != null) {
+            core.onLoop(() -> {
+                if (store.load(saved)) {
+                    LOG.warn(
+                            "no server is reachable: {} uses {} keys from the local snapshot of {} until a server responds",
+                            prefix(),
+                            saved.keys().size(),
+                            saved.written());
+                }
+            });
+        }
+        return saved != null;
+    }
+
+    @Override
+    public Optional<Instant> snapshotTime() {
+        return Optional.ofNullable(store.snapshotTime());
+    }
+
+    @Override
+    public Set<String> overridden() {
+        return new TreeSet<>(fixed.keySet());
+    }
+
+    @Override
+    public String prefix() {
+        return prefix.key();
+    }
+
+    @Override
+    public State state() {
+        return store.state();
+    }
+
+    @Override
+    public ConfigView ready(Duration atMost) throws InterruptedException {
+        core.checkMayBlock();
+        CompletableFuture<Void> waited = store.ready.copy();
+        try {
+            core.await(waited.orTimeout(atMost.toMillis(), TimeUnit.MILLISECONDS));
+        } catch (RuntimeException e) {
+            if (e.getCause() instanceof TimeoutException && load()) {
+                core.await(store.ready.copy());
+                return this;
+            }
+            if (e.getCause() instanceof TimeoutException) {
+                throw new ServiceUnavailableException(
+                        "configuration " + prefix() + " could not be read within " + atMost.toMillis()
+                                + " ms; last error: " + core.session().lastTrouble());
+            }
+            throw e;
+        }
+        return this;
+    }
+
+    @Override
+    public CompletionStage<Void> readyAsync() {
+        return core.callbacks().publish(store.ready);
+    }
+
+    @Override
+    public Optional<String> get(String key) {
+        StoredValue value = present(key);
+        if (value != null && options.lastGood() && value.text == null) {
+            String before = usable(key, value, String.class, "");
+            return value.good() == null ? Optional.empty() : Optional.of(before);
+        }
+        return value == null ? Optional.empty() : value.found(prefix(), key);
+    }
+
+    @Override
+    public Optional<ConfigEntry> entry(String key) {
+        return Optional.ofNullable(present(key)).map(value -> value.entry(prefix() + "/" + key));
+    }
+
+    @Override
+    public Optional<byte[]> getBytes(String key) {
+        return Optional.ofNullable(present(key)).map(StoredValue::toBytes);
+    }
+
+    @Nullable
+    StoredValue present(String key) {
+        return store.entries.get(key);
+    }
+
+    @Override
+    public Map<String, String> snapshot() {
+        Map<String, StoredValue> all = store.consistently(stamp -> new TreeMap<>(store.entries));
+        Map<String, String> values = new TreeMap<>();
+        all.forEach((key, value) -> {
+            StoredValue good = value.text == null && options.lastGood() ? value.good() : value;
+            if (good != null && good.text != null) {
+                values.put(key, good.text);
+            } else if (!Objects.equals(leftOut.put(key, value.zxid), value.zxid)) {
+                LOG.warn("skipping a key: {}", value.whyNoText(prefix() + "/" + key));
+            }
+        });
+        leftOut.keySet().retainAll(all.keySet());
+        return values;
+    }
+
+    @Override
+    public Set<String> keys() {
+        return new TreeSet<>(store.entries.keySet());
+    }
+
+    @Override
+    public <T extends @Nullable Object> T get(String key, Class<T> type, T fallback) {
+        return read(key, type, fallback);
+    }
+
+    @Override
+    public <E> List<E> getList(String key, Class<E> type, List<E> fallback) {
+        return read(key, new ListParser(ScalarConverter.boxed(type)), fallback);
+    }
+
+    /** @param type of which the fallback is */
+    @SuppressWarnings("unchecked")
+    private <T extends @Nullable Object> T read(String key, Type type, T fallback) {
+        StoredValue value = present(key);
+        if (value == null) {
+            return fallback;
+        }
+        Object known = value.known(type); // most reads end here: nothing is allocated, and little is looked at
+        if (known != null) {
+            return (T) known;
+        }
+        if (options.lastGood()) {
+            return usable(key, value, type, fallback);
+        }
+        Object converted = uses.convert(key, value, type);
+        if (converted == null) {
+            throw unfit(key, value, type);
+        }
+        return (T) converted;
+    }
+
+    private ConfigFormatException unfit(String key, StoredValue value, Type type) {
+        String name = prefix() + "/" + key;
+        String text = value.entry(name).value();
+        String shown = value.secret ? "the value" : "'" + shortened(text) + "'";
+        return new ConfigFormatException("key " + name + ": " + shown + " is not " + ScalarConverter.wanted(type));
+    }
+
+    private static String shortened(String text) {
+        return text.length() <= SHOWN_MAX ? text : text.substring(0, SHOWN_MAX) + "...";
+    }
+
+    /**
+     * The value, or if that is not of the type, the last good one.
+     *
+     * @param otherwise if no good one is known
+     */
+    @SuppressWarnings("unchecked")
+    <T extends @Nullable Object> T usable(String key, StoredValue value, Type type, T otherwise) {
+        Object converted = uses.convert(key, value, type);
+        if (converted != null) {
+            return (T) converted;
+        }
+        if (value.isNews()) {
+            // without the value: it may have been published here by mistake, as a password
+            LOG.warn(
+                    "key {} of {}: the value cannot be converted to {}; keeping the last valid value",
+                    key,
+                    this,
+                    ScalarConverter.nameOf(type));
+        }
+        Object before = uses.lastGood(key, value, type);
+        return before == null ? otherwise : (T) before;
+    }
+
+    @Override
+    public <T extends @Nullable Object> ConfigValue<T> value(String key, Class<T> type, T fallback) {
+        uses.note(key, type); // from now on, what can't be read as such is refused
+        LiveValue<T> value = new LiveValue<>(this, key, type, fallback);
+        value.get();
+        return value;
+    }
+
+    @Override
+    public ConfigDocument value(String key) {
+        return documents.computeIfAbsent(key, name -> new LiveDocument(this, name, cipher));
+    }
+
+    @Override
+    public <T> ConfigValue<T> bind(String below, Class<T> type) {
+        LiveRecord<?> record = records.computeIfAbsent(new Binding(below, type), binding -> {
+            LiveRecord<T> made = new LiveRecord<>(this, store, below, type);
+            onChange(new Following(made::get));
+            made.get();
+            return made;
+        });
+        @SuppressWarnings("unchecked") // of the type that it was made for
+        ConfigValue<T> typed = (ConfigValue<T>) record;
+        return typed;
+    }
+
+    @Override
+    public Registration onChange(ConfigListener listener) {
+        Objects.requireNonNull(listener, "listener");
+        return register(listener, new ListenerDispatcher(prefix(), listener, turns, true, new Hearing(listener)));
+    }
+
+    @Override
+    public Registration onChange(ConfigListener listener, Executor executor) {
+        Objects.requireNonNull(listener, "listener");
+        Objects.requireNonNull(executor, "executor");
+        Executor theirs = task -> core.callbacks().handOver(executor, task);
+        return register(listener, new ListenerDispatcher(prefix(), listener, theirs, false, new Hearing(listener)));
+    }
+
+    /** Looks at a live value in time, so that the servers hear whether it can be used. */
+    record Following(Runnable look) implements ConfigListener {
+        @Override
+        public void onReady(ConfigView view) {
+            look.run();
+        }
+
+        @Override
+        public void onChange(ConfigChange change) {
+            look.run();
+        }
+    }
+
+    /** What becomes of what a listener is told. */
+    private final class Hearing implements ListenerDispatcher.Outcome {
+        private final ConfigListener listener;
+
+        Hearing(ConfigListener listener) {
+            this.listener = listener;
+        }
+
+        @Override
+        public void ready() {
+            listener.onReady(DefaultConfigView.this);
+        }
+
+        @Override
+        public void failed(@Nullable ConfigChange on, Throwable problem) {
+            String reason = "a listener failed: " + problem.getClass().getName();
+            if (on == null) {
+                keys().forEach(key -> refuse(listener, key, reason));
+            } else {
+                StoredValue now = present(on.key());
+                if (on.version() == (now == null ? LocalKeyTable.GONE : now.version)) { // else it hears of a later one
+                    refusals.refuse(listener, on.key(), now, reason);
+                }
+            }
+        }
+
+        @Override
+        public void heard() {
+            DefaultConfigView.this.heard();
+        }
+    }
+
+    private Registration register(ConfigListener listener, ListenerDispatcher added) {
+        listeners.add(added);
+        var unused = store.ready.thenRun(added::ready);
+        core.onLoop(() -> {
+            if (looking == null && state() != State.CLOSED) {
+                looking = core.loop().every(TimeUnit.SECONDS.toMillis(LISTENER_SECONDS), this::lookForStuckListeners);
+            }
+        });
+        return () -> {
+            listeners.remove(added);
+            refusals.acceptAll(listener);
+            heard();
+        };
+    }
+
+    /** Looks for listeners that do not return, so that the others no longer wait for them. */
+    private void lookForStuckListeners() {
+        for (ListenerDispatcher listener : listeners) {
+            if (listener.turnsOutStuck(LISTENER_SECONDS) && listener.inTurn) {
+                turns.passOn();
+            }
+        }
+    }
+
+    private void refusalsChanged() {
+        core.onLoop(mirror::refusalsChanged);
+    }
+
+    /** The copy has everything up to there. It counts as taken when all listeners have returned. */
+    private void complete(long zxid) {
+        completed = zxid;
+        if (listeners.isEmpty()) {
+            mirror.taken(zxid);
+        } else {
+            listeners.forEach(listener -> listener.mark(zxid));
+        }
+    }
+
+    private void heard() {
+        core.onLoop(() -> mirror.taken(
+                listeners.stream().mapToLong(ListenerDispatcher::heard).reduce(completed, Math::min)));
+    }
+
+    @Override
+    public void refuse(String key, String reason) {
+        refuse(this, key, reason);
+        unconfirmed.accept(this, key);
+        unread.accept(this, key);
+    }
+
+    @Override
+    public void markUnconfirmed(String key, String reason) {
+        unconfirmed.refuse(this, key, present(key), reason);
+        refusals.accept(this, key);
+        unread.accept(this, key);
+    }
+
+    @Override
+    public void markUnread(String key, String reason) {
+        unread.refuse(this, key, present(key), reason);
+        refusals.accept(this, key);
+        unconfirmed.accept(this, key);
+    }
+
+    @Override
+    public Map<String, String> unconfirmed() {
+        return unconfirmed.reasons();
+    }
+
+    @Override
+    public void accept(String key) {
+        refusals.accept(this, key);
+        unconfirmed.accept(this, key);
+        unread.accept(this, key);
+    }
+
+    /** A part of the application does not use the present value of a key. */
+    void refuse(Object who, String key, String reason) {
+        refusals.refuse(who, key, present(key), reason);
+    }
+
+    /**
+     * Builds the entries of a receipt. Receipts are truncated, so the newest values come first, and warnings, which do
+     * not affect the delivery status, come last.
+     */
+    private List<SubscribeRequest.Refused> refusedNow() {
+        Comparator<SubscribeRequest.Refused> newestFirst = Comparator.comparingLong(entry -> -zxidOf(entry.key()));
+        List<SubscribeRequest.Refused> entries = new ArrayList<>();
+        refused().forEach((key, reason) -> entries.add(new SubscribeRequest.Refused(key, versionOf(key), reason)));
+        entries.addAll(notes(DeliveryRemark.UNCONFIRMED, unconfirmed));
+        entries.sort(newestFirst);
+        notes(DeliveryRemark.UNREAD, unread).stream().sorted(newestFirst).forEach(entries::add);
+        return entries.stream().limit(REFUSED_MAX).toList();
+    }
+
+    private List<SubscribeRequest.Refused> notes(DeliveryRemark kind, RejectedValues source) {
+        List<SubscribeRequest.Refused> notes = new ArrayList<>();
+        source.reasons()
+                .forEach((key, text) -> notes.add(
+                        new SubscribeRequest.Refused(key, DeliveryRemark.mask(versionOf(key)), kind.encode(text))));
+        return notes;
+    }
+
+    private int versionOf(String key) {
+        StoredValue value = published(key);
+        return value == null ? LocalKeyTable.GONE : value.version;
+    }
+
+    private long zxidOf(String key) {
+        StoredValue value = published(key);
+        return value == null ? zxid() : value.zxid;
+    }
+
+    @Override
+    public long zxid() {
+        return store.zxid();
+    }
+
+    @Override
+    public Map<String, String> refused() {
+        Map<String, String> reasons = refusals.reasons();
+        reasons.keySet().removeIf(key -> fixed.containsKey(key) && layers.hidden(key) == null);
+        return reasons;
+    }
+
+    private void tell(List<ConfigChange> changes) {
+        for (ConfigChange change : changes) {
+            uses.changed(change.key(), present(change.key()));
+        }
+        for (ConfigChange change : changes) {
+            listeners.forEach(listener -> listener.add(change));
+        }
+    }
+
+    @Override
+    public void close() {
+        core.onLoop(() -> {
+            mirror.stop();
+            if (looking != null) {
+                looking.cancel();
+            }
+        });
+    }
+
+    @Override
+    public String toString() {
+        return "ConfigView[" + prefix() + ", " + state() + "]";
+    }
+}

@@ -1,0 +1,169 @@
+package io.latchkey.client.internal.config;
+
+import io.latchkey.client.ConfigCipher;
+import io.latchkey.client.internal.binding.EncryptedValues;
+import io.latchkey.client.internal.binding.Placeholders;
+import io.latchkey.client.internal.binding.Placeholders.Filled;
+import io.latchkey.client.internal.binding.Placeholders.Source;
+import io.latchkey.client.internal.binding.ValueConversionException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What lies between the values of the servers and those that the application sees. One thread, that which writes the
+ * copy of the keys.
+ */
+final class ValueResolver {
+    /** What the application sees whatever the servers say. */
+    private final Map<String, String> fixed;
+
+    /** What the servers say of these; any thread may read. */
+    private final Map<String, StoredValue> hidden = new ConcurrentHashMap<>();
+
+    private final @Nullable ConfigCipher cipher;
+    private boolean begun;
+    private final boolean placeholders;
+    /** Values with placeholders, as they were published. */
+    private final Map<String, StoredValue> templates = new HashMap<>();
+    /** The keys that each of them depends on. */
+    private final Map<String, Set<String>> uses = new HashMap<>();
+
+    /**
+     * Layers that are empty yet.
+     *
+     * @param fixed        values that count whatever the servers say
+     * @param cipher       decrypts values; null leaves them as they are
+     * @param placeholders whether to fill them in
+     */
+    ValueResolver(Map<String, String> fixed, @Nullable ConfigCipher cipher, boolean placeholders) {
+        this.fixed = fixed;
+        this.cipher = cipher;
+        this.placeholders = placeholders;
+    }
+
+    /**
+     * Makes changes for the application of those of the servers.
+     *
+     * @param shown the values that the application sees now
+     */
+    List<LocalKeyTable.Update> over(List<LocalKeyTable.Update> updates, Map<String, StoredValue> shown) {
+        List<LocalKeyTable.Update> visible = fixed.isEmpty() ? updates : hide(updates);
+        List<LocalKeyTable.Update> clear =
+                cipher == null ? visible : visible.stream().map(this::decrypt).toList();
+        return placeholders ? fill(clear, shown) : clear;
+    }
+
+    private LocalKeyTable.Update decrypt(LocalKeyTable.Update update) {
+        StoredValue value = update.value();
+        String text = value == null ? null : value.text;
+        if (value == null || text == null || cipher == null || !EncryptedValues.is(text)) {
+            return update;
+        }
+        StoredValue clear;
+        try {
+            clear = value.with(EncryptedValues.decrypt(text, cipher), null, true, value.zxid);
+        } catch (ValueConversionException e) {
+            clear = value.with(null, e.getMessage(), true, value.zxid);
+        }
+        return new LocalKeyTable.Update(update.key(), clear, update.zxid());
+    }
+
+    private List<LocalKeyTable.Update> hide(List<LocalKeyTable.Update> updates) {
+        List<LocalKeyTable.Update> visible = new ArrayList<>();
+        if (!begun) {
+            begun = true;
+            fixed.forEach((key, text) -> visible.add(
+                    new LocalKeyTable.Update(key, StoredValue.of(text.getBytes(StandardCharsets.UTF_8), 0, 0), 0)));
+        }
+        for (LocalKeyTable.Update update : updates) {
+            if (!fixed.containsKey(update.key())) {
+                visible.add(update);
+            } else if (update.value() == null) {
+                hidden.remove(update.key());
+            } else {
+                hidden.put(update.key(), update.value());
+            }
+        }
+        return visible;
+    }
+
+    /** What the servers say of a key that the application sees otherwise; null if it is not published. Any thread. */
+    @Nullable
+    StoredValue hidden(String key) {
+        return hidden.get(key);
+    }
+
+    /** What the servers have, of which the application sees this. */
+    Map<String, StoredValue> published(Map<String, StoredValue> shown) {
+        Map<String, StoredValue> published = new TreeMap<>(shown);
+        published.keySet().removeAll(fixed.keySet());
+        published.putAll(hidden);
+        return published;
+    }
+
+    private List<LocalKeyTable.Update> fill(List<LocalKeyTable.Update> updates, Map<String, StoredValue> shown) {
+        Map<String, LocalKeyTable.Update> changed = new HashMap<>();
+        long newest = -1;
+        for (LocalKeyTable.Update update : updates) {
+            changed.put(update.key(), update);
+            newest = Math.max(newest, update.zxid());
+            StoredValue value = update.value();
+            if (value != null && !value.secret && Placeholders.isIn(value.text)) {
+                templates.put(update.key(), value);
+                uses.put(update.key(), Set.of(update.key()));
+            } else {
+                templates.remove(update.key());
+                uses.remove(update.key());
+            }
+        }
+        if (templates.isEmpty()) {
+            return updates;
+        }
+        List<LocalKeyTable.Update> all = new ArrayList<>(updates);
+        all.removeIf(update -> templates.containsKey(update.key()));
+        Placeholders filler = new Placeholders(key -> source(key, changed, shown));
+        for (String key : dependingOn(changed.keySet())) {
+            Filled filled = filler.fill(key);
+            uses.put(key, filled.uses());
+            all.add(update(key, filled, newest, shown.get(key)));
+        }
+        return all;
+    }
+
+    private Set<String> dependingOn(Set<String> changed) {
+        Set<String> found = new HashSet<>();
+        uses.forEach((key, used) -> {
+            if (used.stream().anyMatch(changed::contains)) {
+                found.add(key);
+            }
+        });
+        return found;
+    }
+
+    private @Nullable Source source(
+            String key, Map<String, LocalKeyTable.Update> changed, Map<String, StoredValue> shown) {
+        LocalKeyTable.Update update = changed.get(key);
+        StoredValue value = templates.get(key);
+        if (value == null) {
+            value = update != null ? update.value() : shown.get(key);
+        }
+        return value == null ? null : new Source(value.text, value.secret);
+    }
+
+    /** @param newest of the changes that led to this one */
+    private LocalKeyTable.Update update(String key, Filled filled, long newest, @Nullable StoredValue before) {
+        StoredValue template = Objects.requireNonNull(templates.get(key));
+        long since = before != null && Objects.equals(before.text, filled.text()) ? before.zxid : newest;
+        long zxid = Math.max(template.zxid, since);
+        return new LocalKeyTable.Update(key, template.with(filled.text(), filled.fault(), filled.secret(), zxid), zxid);
+    }
+}

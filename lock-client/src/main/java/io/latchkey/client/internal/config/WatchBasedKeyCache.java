@@ -1,0 +1,215 @@
+package io.latchkey.client.internal.config;
+
+import io.latchkey.client.ConnectionState;
+import io.latchkey.client.internal.session.RequestResult;
+import io.latchkey.client.internal.session.ResultCode;
+import io.latchkey.client.internal.session.ServerSession;
+import io.latchkey.client.internal.session.SessionListener;
+import io.latchkey.client.internal.session.SharedClientState;
+import io.latchkey.client.internal.session.WatchEvent;
+import io.latchkey.client.internal.session.ZkRequest;
+import io.latchkey.client.internal.session.ZkSession;
+import io.latchkey.client.internal.watch.TreeWatches;
+import io.latchkey.client.session.Loop;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Fills a copy by watching a subtree and reading what changes. Loop only.
+ *
+ * <p>There is no gap: the watch is set before the first read, and on one connection a change is reported before any
+ * reply that shows it, so replies and events only need to be applied in the order in which they come. After a reconnect
+ * the watch is set again, but events in between are lost. So everything is read again, and a key that is not found
+ * again has been removed.
+ */
+final class WatchBasedKeyCache {
+    private static final Logger LOG = LoggerFactory.getLogger(WatchBasedKeyCache.class);
+    private static final int READS_AT_ONCE = 256;
+    private static final long RELOAD_MILLIS = 200;
+    private final Loop loop;
+    private final ZkSession session;
+    private final TreeWatches trees;
+    private final String root;
+    private final LocalKeyTable store;
+    private final KeyReader reader;
+    private final Consumer<@Nullable WatchEvent> watcher = this::onEvent;
+    private final SessionListener listener = this::onState;
+    private boolean stopped = true;
+    private @Nullable Round round;
+
+    /** One reading of the whole tree. */
+    private static final class Round {
+        private final ServerSession session;
+        private final Deque<String> todo = new ArrayDeque<>();
+        private final Set<String> met = new HashSet<>();
+        private int underWay;
+
+        Round(ServerSession session) {
+            this.session = session;
+        }
+    }
+
+    WatchBasedKeyCache(SharedClientState core, TreeWatches trees, String root, LocalKeyTable store) {
+        this.loop = core.loop();
+        this.session = core.session();
+        this.reader = new KeyReader(core);
+        this.trees = trees;
+        this.root = root;
+        this.store = store;
+    }
+
+    void start() {
+        stopped = false;
+        session.addListener(listener);
+        trees.add(root, watcher);
+    }
+
+    void stop() {
+        stopped = true;
+        session.removeListener(listener);
+        trees.remove(root, watcher);
+        round = null;
+    }
+
+    /** A connection that is lost takes its answers along; the watch tells of the next one, and everything is read. */
+    private void onState(ConnectionState now, @Nullable ServerSession serverSession) {
+        if (now != ConnectionState.CONNECTED) {
+            round = null;
+        }
+    }
+
+    /** Reads everything, if there is a connection. The next connection calls this again. */
+    private void load() {
+        ServerSession serverSession = session.serverSession();
+        if (session.state() == ConnectionState.CONNECTED && serverSession != null) {
+            Round mine = new Round(serverSession);
+            round = mine;
+            mine.todo.add(root);
+            proceed(mine);
+        }
+    }
+
+    private void proceed(Round mine) {
+        while (round == mine && mine.underWay < READS_AT_ONCE && !mine.todo.isEmpty()) {
+            String path = mine.todo.remove();
+            mine.underWay++;
+            reader.read(path, mine.session, read -> onLoaded(mine, path, read));
+        }
+        if (round == mine && mine.underWay == 0 && mine.todo.isEmpty()) {
+            complete(mine);
+        }
+    }
+
+    private void onLoaded(Round mine, String path, KeyReader.Read read) {
+        if (round != mine) {
+            return;
+        }
+        onRead(path, read);
+        if (read.node() != null && read.node().stat().children() > 0) {
+            session.submit(ZkRequest.listChildren(path, null), mine.session, names -> onListed(mine, path, names));
+        } else {
+            mine.underWay--;
+            proceed(mine);
+        }
+    }
+
+    private void onListed(Round mine, String path, RequestResult<List<String>> names) {
+        if (round != mine) {
+            return;
+        }
+        if (names.ok()) {
+            names.get().forEach(name -> mine.todo.add(path + "/" + name));
+        } else if (names.code() != ResultCode.NO_NODE) {
+            missed(path, names.code());
+            return;
+        }
+        mine.underWay--;
+        proceed(mine);
+    }
+
+    private void complete(Round mine) {
+        store.keepOnly(mine.met);
+        round = null;
+        store.live();
+    }
+
+    private void onEvent(@Nullable WatchEvent event) {
+        if (stopped) {
+            return;
+        }
+        if (event == null) {
+            load();
+        } else if (event.kind() == WatchEvent.Kind.DELETED) {
+            remove(key(event.path()), event.zxid());
+        } else {
+            reader.read(event.path(), session.serverSession(), read -> {
+                if (!stopped) {
+                    onRead(event.path(), read);
+                }
+            });
+        }
+    }
+
+    private void onRead(String path, KeyReader.Read read) {
+        String key = key(path);
+        if (read.node() != null) {
+            byte @Nullable [] data = read.node().data();
+            long mzxid = read.node().stat().mzxid();
+            if (data == null) {
+                remove(key, mzxid);
+            } else {
+                put(key, StoredValue.of(data, read.version(), mzxid));
+            }
+        } else if (read.code() == ResultCode.NO_NODE) {
+            remove(key, read.zxid());
+        } else if (read.code() == ResultCode.NO_AUTH) {
+            LOG.warn("permission denied to read {}", path);
+        } else {
+            missed(path, read.code());
+        }
+    }
+
+    /**
+     * Something could not be read. If the connection is gone, the next one reads everything again; otherwise this does,
+     * after a pause.
+     */
+    private void missed(String path, ResultCode code) {
+        round = null;
+        if (code == ResultCode.CONNECTION_LOST || code == ResultCode.SESSION_EXPIRED || code == ResultCode.CLOSED) {
+            return;
+        }
+        LOG.warn("cannot read {}: {}; reloading all keys", path, code);
+        store.outdated();
+        var unused = loop.after(RELOAD_MILLIS, () -> {
+            if (round == null && !stopped) {
+                load();
+            }
+        });
+    }
+
+    private void put(String key, StoredValue value) {
+        if (round != null) {
+            round.met.add(key);
+        }
+        store.apply(List.of(new LocalKeyTable.Update(key, value, value.zxid)));
+    }
+
+    private void remove(String key, long zxid) {
+        if (round != null) {
+            round.met.remove(key);
+        }
+        store.apply(List.of(new LocalKeyTable.Update(key, null, zxid)));
+    }
+
+    /** The root itself, should it have a value, is the key "". */
+    private String key(String path) {
+        return path.length() <= root.length() ? "" : path.substring(root.length() + 1);
+    }
+}

@@ -1,0 +1,290 @@
+package io.latchkey.client.internal.counter;
+
+import io.latchkey.client.DCounter;
+import io.latchkey.client.DLatch;
+import io.latchkey.client.LatchkeyException;
+import io.latchkey.client.internal.recipe.NodeConditionWait;
+import io.latchkey.client.internal.recipe.RecipePath;
+import io.latchkey.client.internal.session.SharedClientState;
+import io.latchkey.client.internal.session.ZkRequest;
+import io.latchkey.client.internal.watch.NodeState;
+import io.latchkey.client.internal.watch.NodeWatches;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** Makes the counters and latches of one client. Any thread. */
+public final class CounterFactory {
+    private final SharedClientState core;
+    private final NodeWatches watches;
+    private final WriteMarkers receipts;
+    private final String root;
+
+    /** Below the node under which locks live. */
+    public CounterFactory(SharedClientState core, NodeWatches watches) {
+        this.core = core;
+        this.watches = watches;
+        this.root = core.options().lockRoot();
+        this.receipts = new WriteMarkers(core, root);
+    }
+
+    /** A counter by its name. */
+    public DCounter counter(String name) {
+        RecipePath at = new RecipePath(root, "_counters", name);
+        return new NodeCounter(name, new AtomicNode(core, "counter " + name, at, receipts), core);
+    }
+
+    /** A latch by its name. */
+    public DLatch latch(String name) {
+        RecipePath at = new RecipePath(root, "_latches", name);
+        return new NodeLatch(at, new AtomicNode(core, "latch " + name, at, receipts), watches, core);
+    }
+
+    /** A counter is a node with 8 bytes. */
+    private static final class NodeCounter implements DCounter {
+        private final String name;
+        private final AtomicNode cell;
+        private final SharedClientState core;
+
+        NodeCounter(String name, AtomicNode cell, SharedClientState core) {
+            this.name = name;
+            this.cell = cell;
+            this.core = core;
+        }
+
+        @Override
+        public String name() {
+            return name;
+        }
+
+        private long read(byte @Nullable [] data) {
+            if (data == null || data.length == 0) {
+                return 0;
+            }
+            if (data.length != Long.BYTES) {
+                throw new LatchkeyException("counter " + name + ": the znode contains " + data.length
+                        + " bytes, but a counter must have 8");
+            }
+            return ByteBuffer.wrap(data).getLong();
+        }
+
+        private static byte[] write(long value) {
+            return ByteBuffer.allocate(Long.BYTES).putLong(value).array();
+        }
+
+        private CompletableFuture<Long> value() {
+            return cell.change(data -> new AtomicNode.NodeUpdate.Step<>(null, read(data)));
+        }
+
+        private CompletableFuture<Long> sum(long delta) {
+            return cell.change(data -> {
+                long sum = Math.addExact(read(data), delta);
+                return new AtomicNode.NodeUpdate.Step<>(delta == 0 ? null : write(sum), sum);
+            });
+        }
+
+        private CompletableFuture<Boolean> swap(long expected, long value) {
+            return cell.change(data -> {
+                boolean met = read(data) == expected;
+                return new AtomicNode.NodeUpdate.Step<>(met && expected != value ? write(value) : null, met);
+            });
+        }
+
+        @Override
+        public CompletionStage<Long> getAsync() {
+            return core.callbacks().publish(value());
+        }
+
+        @Override
+        public CompletionStage<Long> addAsync(long delta) {
+            return core.callbacks().publish(sum(delta));
+        }
+
+        @Override
+        public CompletionStage<Boolean> compareAndSetAsync(long expected, long value) {
+            return core.callbacks().publish(swap(expected, value));
+        }
+
+        @Override
+        public CompletionStage<Void> deleteAsync() {
+            return core.callbacks().publish(cell.delete());
+        }
+
+        @Override
+        public long get() throws InterruptedException {
+            return core.await(this::value);
+        }
+
+        @Override
+        public long add(long delta) throws InterruptedException {
+            return core.await(() -> sum(delta));
+        }
+
+        @Override
+        public boolean compareAndSet(long expected, long value) throws InterruptedException {
+            return core.await(() -> swap(expected, value));
+        }
+
+        @Override
+        public void delete() throws InterruptedException {
+            Void unused = core.await(cell::delete);
+        }
+
+        @Override
+        public String toString() {
+            return "DCounter[" + name + "]";
+        }
+    }
+
+    /** A latch is a node with two numbers: how often it was set, and the count that is left. */
+    private static final class NodeLatch implements DLatch {
+        private final RecipePath at;
+        private final AtomicNode cell;
+        private final NodeWatches watches;
+        private final SharedClientState core;
+
+        NodeLatch(RecipePath at, AtomicNode cell, NodeWatches watches, SharedClientState core) {
+            this.at = at;
+            this.cell = cell;
+            this.watches = watches;
+            this.core = core;
+        }
+
+        /**
+         * What the node says.
+         *
+         * @param round how often it was set
+         * @param left  how often it must still be counted down
+         */
+        private record State(long round, long left) {
+            private static final State OPEN = new State(0, 0);
+
+            byte[] bytes() {
+                return ByteBuffer.allocate(2 * Long.BYTES)
+                        .putLong(round)
+                        .putLong(left)
+                        .array();
+            }
+        }
+
+        private State read(byte @Nullable [] data) {
+            if (data == null) {
+                return State.OPEN;
+            }
+            if (data.length != 2 * Long.BYTES) {
+                throw new LatchkeyException(
+                        "latch " + name() + ": the znode contains " + data.length + " bytes, but a latch must have 16");
+            }
+            ByteBuffer numbers = ByteBuffer.wrap(data);
+            return new State(numbers.getLong(), numbers.getLong());
+        }
+
+        @Override
+        public String name() {
+            return at.name();
+        }
+
+        private CompletableFuture<Boolean> set(long count) {
+            if (count < 1) {
+                throw new IllegalArgumentException("the latch count must be at least 1, but is " + count);
+            }
+            return cell.change(data -> {
+                State now = read(data);
+                return now.left() == 0
+                        ? new AtomicNode.NodeUpdate.Step<>(new State(now.round() + 1, count).bytes(), true)
+                        : new AtomicNode.NodeUpdate.Step<>(null, false);
+            });
+        }
+
+        private CompletableFuture<Long> down() {
+            return cell.change(data -> {
+                State now = read(data);
+                return now.left() == 0
+                        ? new AtomicNode.NodeUpdate.Step<>(null, 0L)
+                        : new AtomicNode.NodeUpdate.Step<>(
+                                new State(now.round(), now.left() - 1).bytes(), now.left() - 1);
+            });
+        }
+
+        private CompletableFuture<Long> left() {
+            return cell.change(
+                    data -> new AtomicNode.NodeUpdate.Step<>(null, read(data).left()));
+        }
+
+        /** Open, or in another round than when the waiting began: it must have been open in between. */
+        private final class Opened implements Predicate<NodeState> {
+            private @Nullable State first;
+
+            @Override
+            public boolean test(NodeState sight) {
+                ZkRequest.NodeData node = sight.node();
+                State now = read(node == null ? null : node.data());
+                State before = first == null ? now : first;
+                first = before;
+                return now.left() == 0 || now.round() != before.round();
+            }
+        }
+
+        private NodeConditionWait opening(Duration atMost) {
+            return new NodeConditionWait(watches, "latch " + name(), at.path(), new Opened(), atMost);
+        }
+
+        @Override
+        public CompletionStage<Boolean> trySetCountAsync(long count) {
+            return core.callbacks().publish(set(count));
+        }
+
+        @Override
+        public CompletionStage<Long> countDownAsync() {
+            return core.callbacks().publish(down());
+        }
+
+        @Override
+        public CompletionStage<Long> getCountAsync() {
+            return core.callbacks().publish(left());
+        }
+
+        @Override
+        public CompletionStage<Boolean> awaitAsync(Duration wait) {
+            return opening(wait).async();
+        }
+
+        @Override
+        public CompletionStage<Void> deleteAsync() {
+            return core.callbacks().publish(cell.delete());
+        }
+
+        @Override
+        public boolean trySetCount(long count) throws InterruptedException {
+            return core.await(() -> set(count));
+        }
+
+        @Override
+        public long countDown() throws InterruptedException {
+            return core.await(this::down);
+        }
+
+        @Override
+        public long getCount() throws InterruptedException {
+            return core.await(this::left);
+        }
+
+        @Override
+        public boolean await(Duration wait) throws InterruptedException {
+            return opening(wait).await();
+        }
+
+        @Override
+        public void delete() throws InterruptedException {
+            Void unused = core.await(cell::delete);
+        }
+
+        @Override
+        public String toString() {
+            return "DLatch[" + name() + "]";
+        }
+    }
+}

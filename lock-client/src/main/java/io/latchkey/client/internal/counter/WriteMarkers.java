@@ -1,0 +1,91 @@
+package io.latchkey.client.internal.counter;
+
+import io.latchkey.client.internal.recipe.RecipePath;
+import io.latchkey.client.internal.session.ResultCode;
+import io.latchkey.client.internal.session.ServerSession;
+import io.latchkey.client.internal.session.SharedClientState;
+import io.latchkey.client.internal.session.ZkRequest;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Ephemeral nodes into which a write puts its own mark, in the same transaction. If the answer to a write is lost, the
+ * mark tells whether it happened. Each receipt is used for one node at a time. Loop only.
+ */
+final class WriteMarkers {
+    private static final int SLOTS_MAX = 64;
+
+    /** One node, of one session. */
+    record Slot(String path, ServerSession home) {}
+
+    /** Gets a slot, or why there is none. */
+    @FunctionalInterface
+    interface Taker {
+        void take(ResultCode code, @Nullable Slot slot);
+    }
+
+    private final SharedClientState core;
+    private final String root;
+    private final Deque<Slot> free = new ArrayDeque<>();
+    private final Deque<Taker> waiting = new ArrayDeque<>();
+    private int used;
+
+    WriteMarkers(SharedClientState core, String root) {
+        this.core = core;
+        this.root = root;
+    }
+
+    void take(Taker taker) {
+        if (used >= SLOTS_MAX) {
+            waiting.add(taker);
+            return;
+        }
+        used++;
+        Slot slot = free.poll();
+        hand(slot, taker);
+    }
+
+    private void hand(@Nullable Slot slot, Taker taker) {
+        if (slot != null && slot.home() == core.session().serverSession()) {
+            taker.take(ResultCode.OK, slot);
+        } else {
+            make(taker, true);
+        }
+    }
+
+    private void make(Taker taker, boolean mayMakeParents) {
+        RecipePath at = new RecipePath(root, "_receipts", core.newId().toString());
+        core.session().submit(ZkRequest.createNode(at.path(), null, ZkRequest.Mode.EPHEMERAL), null, outcome -> {
+            ServerSession home = outcome.serverSession();
+            if (outcome.ok() && home != null) {
+                taker.take(ResultCode.OK, new Slot(at.path(), home));
+            } else if (outcome.code() == ResultCode.NO_NODE && mayMakeParents) {
+                at.makeParents(core.session(), code -> {
+                    if (code == ResultCode.OK || code == ResultCode.CONNECTION_LOST) {
+                        make(taker, false);
+                    } else {
+                        release(null);
+                        taker.take(code, null);
+                    }
+                });
+            } else {
+                release(null);
+                taker.take(outcome.code(), null);
+            }
+        });
+    }
+
+    /** Gives a slot back; null when the slot is of no use any more. */
+    void release(@Nullable Slot slot) {
+        Taker next = waiting.poll();
+        if (next != null) {
+            hand(slot, next);
+            return;
+        }
+        used--;
+        if (slot != null && slot.home() == core.session().serverSession()) {
+            free.push(slot);
+        }
+    }
+}

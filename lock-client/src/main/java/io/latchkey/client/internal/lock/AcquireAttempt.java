@@ -1,0 +1,221 @@
+package io.latchkey.client.internal.lock;
+
+import io.latchkey.client.ConnectionState;
+import io.latchkey.client.LockLease;
+import io.latchkey.client.LockUnavailableException;
+import io.latchkey.client.internal.recipe.PendingOperation;
+import io.latchkey.client.internal.session.ResultCode;
+import io.latchkey.client.internal.session.ServerSession;
+import io.latchkey.client.internal.session.ZkRequest;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One try to get something that others may have. Knows its time limit, and how often servers were asked. Ends empty
+ * when it was not granted in time.
+ */
+abstract class AcquireAttempt<L> extends PendingOperation<Optional<L>> {
+    private static final int ROUNDS_MAX = 16;
+    private static final long RECONNECT_MILLIS = 1_000;
+    /** Longer than the client needs to detect an unresponsive server with the default session timeout. */
+    private static final long FIRST_RESPONSE_MILLIS = 5_000;
+
+    protected final LockQueues queues;
+    private final String what;
+    private final @Nullable Duration atMost;
+    private int rounds;
+    /** Whether a server has reported that this attempt must wait for another client. */
+    private boolean blocked;
+    /** Whether the wait elapsed before the first response. */
+    private boolean overdue;
+
+    private @Nullable AcquireAttempt<?> parent;
+
+    /**
+     * Prepares one. Any thread.
+     *
+     * @param what   is wanted, in the words of errors
+     * @param atMost how long; zero to get it at once or not at all, null for as long as it takes
+     */
+    protected AcquireAttempt(LockQueues queues, String what, @Nullable Duration atMost) {
+        super(queues.core);
+        this.queues = queues;
+        this.what = what;
+        this.atMost = atMost;
+    }
+
+    /** The thread has waited for long, and can't do anything else: fails if it waits for itself. */
+    abstract void suspect(AcquisitionSite waiting);
+
+    /** Whether there is no time to wait for other clients. */
+    boolean onlyIfFree() {
+        return atMost != null && atMost.isZero();
+    }
+
+    /** Begins; false if it is over at once, since the client is closed or nobody wants it any more. */
+    boolean begin() {
+        if (queues.session().state() == ConnectionState.CLOSED) {
+            fail(ResultCode.CLOSED);
+        } else if (result().isCancelled()) {
+            withdraw();
+        } else if (onlyIfFree()) {
+            after(RECONNECT_MILLIS, this::wantConnection);
+        } else if (atMost != null) {
+            after(millis(atMost), () -> onWaitElapsed(millis(atMost)));
+        }
+        return !isDone();
+    }
+
+    /**
+     * The wait limits contention, not latency. Without a response so far, continues like a zero-wait attempt, but only
+     * until {@link #FIRST_RESPONSE_MILLIS}, so that an unresponsive server cannot block a timed attempt for long.
+     */
+    private void onWaitElapsed(long waitedMillis) {
+        boolean connected = queues.session().state() == ConnectionState.CONNECTED;
+        if (blocked || waitedMillis >= (connected ? FIRST_RESPONSE_MILLIS : RECONNECT_MILLIS)) {
+            onTimeUp();
+        } else {
+            overdue = true;
+            long stepMillis = RECONNECT_MILLIS - waitedMillis % RECONNECT_MILLIS;
+            after(stepMillis, () -> onWaitElapsed(waitedMillis + stepMillis));
+        }
+    }
+
+    /** Records that this attempt must wait for another client, and ends it if its wait has already elapsed. */
+    void onBlocked() {
+        blocked = true;
+        if (parent != null) {
+            parent.onBlocked();
+        } else if (overdue) {
+            withdraw();
+        }
+    }
+
+    /** Makes this attempt a part of another one, which enforces the time limit. */
+    void partOf(AcquireAttempt<?> whole) {
+        parent = whole;
+    }
+
+    /**
+     * Declares which holds cannot be released until this attempt ends, so that the servers can prove a deadlock. Called
+     * before {@link #start}.
+     *
+     * @param czxids the creation zxids of the held entries
+     */
+    void declareHeld(List<Long> czxids) {}
+
+    /**
+     * A wait that has no time for other clients also has no time for a long search: it waits for a connection only as
+     * long as it takes to find the next server.
+     */
+    private void wantConnection() {
+        if (queues.session().state() == ConnectionState.CONNECTED) {
+            after(RECONNECT_MILLIS, this::wantConnection);
+        } else {
+            onTimeUp();
+        }
+    }
+
+    /** Counts one more try. False if the wait is over; it fails here after too many tries. */
+    boolean mayTryAgain() {
+        if (!isDone() && ++rounds > ROUNDS_MAX) {
+            fail("giving up after repeated failures to join the queue");
+        }
+        return !isDone();
+    }
+
+    /** How many tries there were. */
+    int rounds() {
+        return rounds;
+    }
+
+    /**
+     * First needs a lock. If the lock is not granted, this wait ends in the same way. If the lock is granted after the
+     * end of this wait, it is given back.
+     */
+    void waitForLockFirst(CompletableFuture<Optional<LockLease>> lock, Consumer<LockLease> onGranted) {
+        var unused = lock.whenComplete((granted, failure) -> {
+            if (failure instanceof LockUnavailableException known) {
+                fail(known);
+            } else if (failure != null) {
+                fail(String.valueOf(failure));
+            } else if (granted.isEmpty()) {
+                withdraw();
+            } else if (isDone()) {
+                granted.get().close();
+            } else {
+                onGranted.accept(granted.get());
+            }
+        });
+    }
+
+    private void onTimeUp() {
+        if (queues.session().state() == ConnectionState.CONNECTED) {
+            withdraw();
+        } else {
+            fail(new OutageException(what + ": timed out while disconnected; last error: "
+                    + queues.session().lastTrouble()));
+        }
+    }
+
+    // ---- its end
+
+    /** It was granted; false if nobody wants it any more. */
+    boolean grant(L lease) {
+        return succeed(Optional.of(lease));
+    }
+
+    /** It was not granted in time, or nobody wants it any more. */
+    @Override
+    public void withdraw() {
+        if (!isDone()) {
+            succeed(Optional.empty());
+        }
+    }
+
+    void fail(ResultCode code) {
+        switch (code) {
+            case SESSION_EXPIRED ->
+                fail(new OutageException(what + ": the session expired while waiting; last error: "
+                        + queues.session().lastTrouble()));
+            case UNAVAILABLE ->
+                fail(new OutageException(what + ": timed out waiting for a connection; last error: "
+                        + queues.session().lastTrouble()));
+            case CLOSED -> fail("the client has been closed");
+            default -> fail(code.asAnswer());
+        }
+    }
+
+    /**
+     * Its entry is gone. The servers delete it with its session, and that is the first sign of the session's end: so
+     * this asks whether the session lives.
+     */
+    void failRemoved(ServerSession home, String why) {
+        queues.session().submit(ZkRequest.sync("/"), home, outcome -> {
+            if (outcome.code() == ResultCode.CONNECTION_LOST) {
+                failRemoved(home, why);
+            } else if (outcome.code() == ResultCode.SESSION_EXPIRED) {
+                fail(ResultCode.SESSION_EXPIRED);
+            } else {
+                fail(why);
+            }
+        });
+    }
+
+    /** @param own what the thread that waits holds itself, so that it would wait for ever */
+    void failIfOwn(List<HeldLock> own) {
+        AcquisitionSite taker = own.isEmpty() ? null : own.get(0).taker();
+        if (taker != null) {
+            fail("self-deadlock: this thread already holds the lock, acquired at " + taker.line()
+                    + ". Leases are not reentrant; pass the lease along, call reenter(), or use asLock()");
+        }
+    }
+
+    void fail(String why) {
+        fail(new LockUnavailableException(what + ": " + why));
+    }
+}

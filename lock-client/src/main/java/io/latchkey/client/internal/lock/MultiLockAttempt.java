@@ -1,0 +1,260 @@
+package io.latchkey.client.internal.lock;
+
+import io.latchkey.client.AcquireOptions;
+import io.latchkey.client.MultiLease;
+import io.latchkey.client.internal.session.LockRequest;
+import io.latchkey.client.internal.session.LockRequest.EntryStatus;
+import io.latchkey.client.internal.session.RequestResult;
+import io.latchkey.client.internal.session.ResultCode;
+import io.latchkey.client.internal.session.ServerSession;
+import io.latchkey.client.internal.session.Transaction;
+import io.latchkey.client.internal.session.ZkRequest;
+import io.latchkey.protocol.EntryName.EntryKind;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One try to get several locks. Each part is an attempt of its own and waits in its own queue. But one transaction
+ * makes all their entries: one request of Latchkey's, or a multi. If one part fails, all do.
+ *
+ * <p>Loop only, except {@link #result}.
+ */
+final class MultiLockAttempt extends AcquireAttempt<MultiLease> implements EntryRequest.Asker {
+    private final List<LockAttempt> parts;
+    private final List<HeldLock> holds = new ArrayList<>();
+    private final boolean limited;
+    /** The session in which the entries may have been made. */
+    private @Nullable ServerSession home;
+
+    /** Prepares a try. Any thread. */
+    MultiLockAttempt(LockQueues queues, List<QueuePath> paths, AcquireOptions options) {
+        super(queues, "locks " + paths.stream().map(QueuePath::name).toList(), options.waitAtMost());
+        this.limited = options.waitAtMost() != null;
+        this.parts = paths.stream()
+                .map(path -> new LockAttempt(queues, path, EntryKind.LOCK, options))
+                .toList();
+    }
+
+    @Override
+    public void start() {
+        if (!begin()) {
+            return;
+        }
+        parts.forEach(part -> {
+            part.partOf(this);
+            part.startJoined();
+            waitForLockFirst(part.result(), lease -> onGranted(SingleLease.holdOf(lease)));
+        });
+        if (queues.mayAskServers()) {
+            new EntryRequest(queues, this, this).ask();
+        } else {
+            useZooKeeperProtocol();
+        }
+    }
+
+    @Override
+    void declareHeld(List<Long> czxids) {
+        parts.forEach(part -> part.declareHeld(czxids));
+    }
+
+    // ---- by one request of Latchkey's
+
+    @Override
+    public ZkRequest<List<EntryStatus>> request(boolean retried) {
+        return LockRequest.acquire(parts.stream().map(LockAttempt::newEntry).toList(), onlyIfFree(), retried);
+    }
+
+    @Override
+    public void onEntries(List<EntryStatus> entries, RequestResult<?> outcome) {
+        // even if one fails: the others have to know their entries, to remove them
+        for (int i = 0; i < parts.size(); i++) {
+            parts.get(i).onStatus(entries.get(i), outcome);
+        }
+    }
+
+    // ---- by a multi
+
+    @Override
+    public void useZooKeeperProtocol() {
+        if (!parts.get(0).canDoWithoutLatchkey()) {
+            return;
+        }
+        if (onlyIfFree()) {
+            lookIfFree();
+        } else {
+            create();
+        }
+    }
+
+    private void lookIfFree() {
+        list(snapshots -> {
+            for (int i = 0; i < parts.size(); i++) {
+                QueueSnapshot queue = snapshots.get(i);
+                if (queue != null && !queue.isFree(parts.get(i).kind)) {
+                    withdraw();
+                    return;
+                }
+            }
+            create();
+        });
+    }
+
+    private void create() {
+        if (mayTryAgain()) {
+            List<ZkRequest<?>> creates = new ArrayList<>();
+            parts.forEach(part -> creates.add(part.creation()));
+            queues.session().submit(Transaction.multi(creates), home, this::onCreated);
+        }
+    }
+
+    private void onCreated(RequestResult<Transaction.MultiReply> outcome) {
+        ResultCode code = outcome.ok() ? outcome.get().code() : outcome.code();
+        switch (code) {
+            case OK -> {
+                for (int i = 0; i < parts.size(); i++) {
+                    LockAttempt part = parts.get(i);
+                    ZkRequest.Created created = outcome.get().created(i);
+                    part.entered(
+                            part.path.nodeOf(created.path()), created.stat().czxid(), outcome);
+                    part.inZooKeepersWay().list();
+                }
+            }
+            case NO_NODE -> makeParents(this::create);
+            case CONNECTION_LOST -> onLost(outcome.serverSession());
+            default -> fail(code);
+        }
+    }
+
+    @Override
+    public void makeParents(Runnable then) {
+        makeParents(0, then);
+    }
+
+    private void makeParents(int next, Runnable then) {
+        if (next == parts.size()) {
+            then.run();
+        } else {
+            parts.get(next).makeParents(() -> makeParents(next + 1, then));
+        }
+    }
+
+    // ---- when the answer was lost
+
+    private void onLost(@Nullable ServerSession session) {
+        if (session == null || !session.alive()) {
+            fail(ResultCode.SESSION_EXPIRED);
+        } else {
+            recover(session);
+        }
+    }
+
+    /**
+     * Finds out whether the entries were made. Either all were made or none. So if one is there, those that are missing
+     * have been removed since.
+     */
+    @Override
+    public void recover(ServerSession session) {
+        home = session;
+        parts.forEach(part -> part.belongsTo(session));
+        queues.session().submit(ZkRequest.sync(parts.get(0).path.root()), session, outcome -> {});
+        list(snapshots -> {
+            boolean made = false;
+            for (int i = 0; i < parts.size(); i++) {
+                QueueSnapshot queue = snapshots.get(i);
+                made |= queue != null && queue.first(parts.get(i).prefix) != null;
+            }
+            if (made) {
+                parts.forEach(part -> part.inZooKeepersWay().recover());
+            } else if (!isDone()) {
+                useZooKeeperProtocol();
+            }
+        });
+    }
+
+    private interface Listed {
+        /** @param snapshots of the parts; null for those that don't exist */
+        void on(List<@Nullable QueueSnapshot> snapshots);
+    }
+
+    private void list(Listed then) {
+        @Nullable QueueSnapshot[] snapshots = new QueueSnapshot[parts.size()];
+        int[] awaited = {parts.size()};
+        ResultCode[] trouble = {ResultCode.OK};
+        for (int i = 0; i < parts.size(); i++) {
+            int part = i; // answers come in another order if somebody else has asked for one of these queues before
+            queues.listings.list(parts.get(i).path.path(), home, outcome -> {
+                snapshots[part] = outcome.ok() ? outcome.get() : null;
+                if (!outcome.ok() && outcome.code() != ResultCode.NO_NODE && trouble[0] != ResultCode.CONNECTION_LOST) {
+                    trouble[0] = outcome.code();
+                }
+                if (--awaited[0] == 0) {
+                    onListed(Arrays.asList(snapshots), trouble[0], then);
+                }
+            });
+        }
+    }
+
+    private void onListed(List<@Nullable QueueSnapshot> snapshots, ResultCode trouble, Listed then) {
+        if (trouble == ResultCode.OK) {
+            then.on(snapshots);
+        } else if (home != null) { // this goes on as long as the session lives, at most
+            queues.core.repeatAfter(trouble, () -> list(then), this::fail);
+        } else if (trouble != ResultCode.CONNECTION_LOST) {
+            fail(trouble);
+        } else if (mayTryAgain()) {
+            list(then);
+        }
+    }
+
+    // ---- ending
+
+    @Override
+    void suspect(AcquisitionSite waiting) {
+        if (limited) {
+            return;
+        }
+        for (LockAttempt part : parts) {
+            failIfOwn(queues.heldBy(waiting, part.path.path()));
+        }
+    }
+
+    private void onGranted(HeldLock hold) {
+        holds.add(hold);
+        var unused = hold.lost.thenAccept(reason -> {
+            if (!isDone()) {
+                failRemoved(
+                        hold.home,
+                        "lock " + hold.token.lock() + " was lost while waiting for the remaining locks: " + reason);
+            }
+        });
+        if (isDone() || holds.size() < parts.size()) {
+            return;
+        }
+        List<HeldLock> all =
+                parts.stream().map(part -> holdOf(part.path.name())).toList();
+        holds.clear(); // they belong to the lease from here on
+        all.forEach(HeldLock::limit);
+        DefaultMultiLease lease = new DefaultMultiLease(queues, all);
+        if (!grant(lease)) {
+            lease.close();
+        }
+    }
+
+    private HeldLock holdOf(String name) {
+        return holds.stream()
+                .filter(hold -> hold.token.lock().equals(name))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** Removes all entries, those that wait and those that were granted. */
+    @Override
+    protected void onEnd() {
+        parts.forEach(LockAttempt::withdraw);
+        holds.forEach(hold -> {
+            var unused = hold.unshare();
+        });
+    }
+}

@@ -1,0 +1,57 @@
+package io.latchkey.client.internal.lock;
+
+import io.latchkey.client.LossReason;
+import io.latchkey.client.ServiceUnavailableException;
+import io.latchkey.client.internal.session.ResultCode;
+import io.latchkey.client.internal.session.ZkRequest;
+import io.latchkey.client.internal.session.ZkSession;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/** Asks the servers whether a hold is still there, entry by entry and behind everything committed so far. Loop only. */
+final class OwnershipVerifier {
+    private final ZkSession session;
+    private final HeldLock hold;
+    private final List<String> entries;
+    private final CompletableFuture<Void> answer = new CompletableFuture<>();
+
+    private OwnershipVerifier(HeldLock hold) {
+        this.session = hold.queues.session();
+        this.hold = hold;
+        this.entries = hold.entries;
+    }
+
+    /** Completes on the loop if the hold is still there. Fails if it is not, or if no server can tell. Any thread. */
+    static CompletableFuture<Void> of(HeldLock hold) {
+        OwnershipVerifier verification = new OwnershipVerifier(hold);
+        hold.queues.core.onLoop(() -> verification.ask(0));
+        return verification.answer;
+    }
+
+    /**
+     * Asks for one entry. If the connection is lost, asks again on the next one, at most as long as the session lives.
+     */
+    private void ask(int next) {
+        String entry = entries.get(next);
+        session.submit(ZkRequest.sync(entry), hold.home, outcome -> {});
+        session.submit(ZkRequest.nodeExists(entry, null), hold.home, outcome -> {
+            if (outcome.code() == ResultCode.CONNECTION_LOST) {
+                ask(next);
+            } else if (outcome.code() == ResultCode.SESSION_EXPIRED) {
+                answer.completeExceptionally(hold.notHeld("was lost because its session expired"));
+            } else if (!outcome.ok() && outcome.code() != ResultCode.NO_NODE) {
+                answer.completeExceptionally(new ServiceUnavailableException(
+                        "cannot verify lock " + hold.token.lock() + ": " + outcome.code()));
+            } else if (!outcome.ok() || !hold.isMadeAs(outcome.get())) {
+                hold.lose(LossReason.ENTRY_REMOVED);
+                answer.completeExceptionally(hold.notHeld("is no longer held"));
+            } else if (!hold.isValid()) {
+                answer.completeExceptionally(hold.notHeld("is no longer valid")); // why is found out elsewhere
+            } else if (next + 1 < entries.size()) {
+                ask(next + 1);
+            } else {
+                answer.complete(null);
+            }
+        });
+    }
+}

@@ -1,0 +1,102 @@
+package io.latchkey.client.internal.lock;
+
+import io.latchkey.client.internal.recipe.ClientExceptions;
+import io.latchkey.client.internal.session.NodeStat;
+import io.latchkey.client.internal.session.RequestResult;
+import io.latchkey.client.internal.session.ResultCode;
+import io.latchkey.client.internal.session.ZkRequest;
+import io.latchkey.protocol.EntryName;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** Asks whoever holds a lock to give it back, as Curator's {@code Revoker} does: by a text in the holder's entry. */
+final class RevocationRequest {
+    private static final byte[] TEXT = "__REVOKE__".getBytes(StandardCharsets.UTF_8);
+    /** How often to look again, at most, because the holders left while they were asked. */
+    private static final int ROUNDS_MAX = 16;
+
+    private final LockQueues queues;
+    private final QueuePath path;
+    /** Completes on the loop, with whether somebody was asked. */
+    final CompletableFuture<Boolean> result = new CompletableFuture<>();
+
+    private int rounds;
+    private int awaited;
+    private boolean asked;
+    private boolean missed;
+
+    RevocationRequest(LockQueues queues, QueuePath path) {
+        this.queues = queues;
+        this.path = path;
+    }
+
+    /** Whether the data of an entry are such a request. */
+    static boolean isIn(byte @Nullable [] data) {
+        return Arrays.equals(TEXT, data);
+    }
+
+    void start() {
+        if (++rounds > ROUNDS_MAX) {
+            fail(ResultCode.CONNECTION_LOST);
+        } else {
+            missed = false;
+            queues.listings.list(path.path(), null, this::onListed);
+        }
+    }
+
+    private void onListed(RequestResult<QueueSnapshot> outcome) {
+        switch (outcome.code()) {
+            case OK -> ask(outcome.get().holders());
+            case NO_NODE -> result.complete(false);
+            case CONNECTION_LOST -> start();
+            default -> fail(outcome.code());
+        }
+    }
+
+    private void ask(List<EntryName> holders) {
+        awaited = 1;
+        for (EntryName holder : holders) {
+            if (holder.mayBeAskedBack()) {
+                awaited++;
+                ask(path.entry(holder.name()));
+            }
+        }
+        finishOne();
+    }
+
+    private void ask(String entry) {
+        queues.session().submit(ZkRequest.writeNode(entry, TEXT, -1), null, outcome -> onAsked(entry, outcome));
+    }
+
+    private void onAsked(String entry, RequestResult<NodeStat> outcome) {
+        switch (outcome.code()) {
+            case OK -> asked = true;
+            case NO_NODE -> missed = true;
+            case CONNECTION_LOST -> {
+                ask(entry); // to ask twice does no harm
+                return;
+            }
+            default -> fail(outcome.code());
+        }
+        finishOne();
+    }
+
+    private void finishOne() {
+        if (--awaited > 0) {
+            return;
+        }
+        if (missed && !asked) {
+            start(); // another holds it by now
+        } else {
+            result.complete(asked);
+        }
+    }
+
+    private void fail(ResultCode code) {
+        result.completeExceptionally(
+                ClientExceptions.noAnswer(queues.core, "cannot request the release of lock " + path.name(), code));
+    }
+}

@@ -1,0 +1,64 @@
+package io.latchkey.client.internal.net;
+
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.regex.Pattern;
+
+/**
+ * Looks up names as the JVM does it: by the machine's resolver, hosts file included, and remembered as long as the JVM
+ * is told to remember them. That may take long, so each name has a daemon thread while it is looked up, and never more
+ * than one. Its network's thread only.
+ */
+final class DnsResolver {
+    private static final Pattern NUMERIC = Pattern.compile("[0-9.]+|.*:.*");
+
+    private final Network network;
+    private final Map<String, CompletableFuture<List<InetAddress>>> underWay = new HashMap<>();
+
+    DnsResolver(Network network) {
+        this.network = network;
+    }
+
+    /** All addresses of a host, told on the network's thread; fails with {@link UnknownHostException}. */
+    CompletionStage<List<InetAddress>> lookUp(String host) {
+        CompletableFuture<List<InetAddress>> already = underWay.get(host);
+        if (already != null) {
+            return already;
+        }
+        CompletableFuture<List<InetAddress>> asked = new CompletableFuture<>();
+        underWay.put(host, asked);
+        if (NUMERIC.matcher(host).matches()) {
+            ask(host, asked);
+        } else {
+            Thread thread = new Thread(() -> ask(host, asked), "latchkey-lookup");
+            thread.setDaemon(true);
+            thread.start();
+        }
+        return asked;
+    }
+
+    private void ask(String host, CompletableFuture<List<InetAddress>> asked) {
+        List<InetAddress> found = new ArrayList<>();
+        UnknownHostException unknown = null;
+        try {
+            found.addAll(List.of(InetAddress.getAllByName(host)));
+        } catch (UnknownHostException e) {
+            unknown = e;
+        }
+        UnknownHostException failure = unknown;
+        boolean unused = network.offer(() -> {
+            underWay.remove(host);
+            if (failure == null) {
+                asked.complete(found);
+            } else {
+                asked.completeExceptionally(failure);
+            }
+        });
+    }
+}

@@ -1,0 +1,84 @@
+package io.latchkey.client.internal.recipe;
+
+import io.latchkey.client.ConnectionState;
+import io.latchkey.client.LatchkeyException;
+import io.latchkey.client.ServiceUnavailableException;
+import io.latchkey.client.internal.session.ResultCode;
+import io.latchkey.client.internal.session.ZkRequest;
+import io.latchkey.client.internal.watch.NodeState;
+import io.latchkey.client.internal.watch.NodeWatches;
+import java.time.Duration;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/** Waits until a node looks as wanted, over any number of connections and sessions; true if it did in time. */
+public final class NodeConditionWait extends PendingOperation<Boolean> {
+    private final NodeWatches watches;
+    private final String what;
+    private final String path;
+    private final Predicate<NodeState> wanted;
+    private final long millis;
+    private final Consumer<NodeState> listener = this::onSight;
+
+    /**
+     * Prepares it. Any thread.
+     *
+     * @param what   what it is about, for errors
+     * @param wanted is asked on the loop; may throw {@link LatchkeyException}
+     */
+    public NodeConditionWait(
+            NodeWatches watches, String what, String path, Predicate<NodeState> wanted, Duration atMost) {
+        super(watches.core());
+        this.watches = watches;
+        this.what = what;
+        this.path = path;
+        this.wanted = wanted;
+        this.millis = millis(atMost);
+    }
+
+    @Override
+    public void start() {
+        if (core.session().state() == ConnectionState.CLOSED) {
+            fail(ClientExceptions.of(core, what, ResultCode.CLOSED));
+            return;
+        }
+        after(millis, this::onTimeUp);
+        // first a sync, so that a server that lags behind does not show old data
+        core.session().submit(ZkRequest.sync(path), null, outcome -> {});
+        watches.add(path, listener);
+    }
+
+    private void onSight(NodeState sight) {
+        if (isDone()) {
+            return;
+        }
+        try {
+            if (sight.node() == null && !sight.absent()) {
+                throw ClientExceptions.of(core, what, sight.code());
+            } else if (wanted.test(sight)) {
+                succeed(true);
+            }
+        } catch (LatchkeyException e) {
+            fail(e);
+        }
+    }
+
+    private void onTimeUp() {
+        if (core.session().state() == ConnectionState.CONNECTED) {
+            succeed(false);
+        } else {
+            fail(new ServiceUnavailableException(what + ": timed out while disconnected; last error: "
+                    + core.session().lastTrouble()));
+        }
+    }
+
+    @Override
+    public void withdraw() {
+        succeed(false);
+    }
+
+    @Override
+    protected void onEnd() {
+        watches.remove(path, listener);
+    }
+}

@@ -1,0 +1,147 @@
+package io.latchkey.client.internal.session;
+
+import io.latchkey.certificates.KeyStoreSource;
+import io.latchkey.certificates.ReloadingKeyManager;
+import java.io.IOException;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.Principal;
+import java.security.PrivateKey;
+import java.security.cert.X509Certificate;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ForkJoinPool;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509ExtendedKeyManager;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** TLS that trusts the certificates of one file alone. */
+public final class SslContextFactory {
+    private SslContextFactory() {}
+
+    /**
+     * Reads certificates in any of the usual forms.
+     *
+     * @throws IllegalArgumentException when the file has none; the message says why
+     */
+    public static SSLContext trusting(Path authorities) {
+        return context(authorities, null);
+    }
+
+    /**
+     * The same, and the client shows a certificate of its own.
+     *
+     * @throws IllegalArgumentException when one of the files can't be used; the message says which, and why
+     */
+    public static SSLContext trusting(Path authorities, KeyStoreSource own) {
+        return context(authorities, new KeyManager[] {OwnCertificate.of(own)});
+    }
+
+    private static SSLContext context(Path authorities, KeyManager @Nullable [] own) {
+        if (Files.notExists(authorities)) {
+            throw new IllegalArgumentException("file " + authorities + " does not exist");
+        }
+        KeyStoreSource file = new KeyStoreSource(authorities);
+        try {
+            KeyStore store = file.authorities(file.contents());
+            TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+            trust.init(store);
+            SSLContext context = SSLContext.getInstance("TLS");
+            context.init(own, trust.getTrustManagers(), null);
+            return context;
+        } catch (IOException e) {
+            throw new IllegalArgumentException(String.valueOf(e.getMessage()), e);
+        } catch (GeneralSecurityException e) {
+            throw new IllegalArgumentException("cannot use " + authorities + " for TLS: " + e.getMessage(), e);
+        }
+    }
+
+    /**
+     * The certificate with which the client signs in. An application outlives many certificates, so each handshake has
+     * the files read again, for the next one. Any thread.
+     */
+    static final class OwnCertificate extends X509ExtendedKeyManager {
+        private static final Logger log = LoggerFactory.getLogger(OwnCertificate.class);
+
+        private final KeyStoreSource files;
+        private final ReloadingKeyManager keys;
+        private final Executor readers;
+
+        private OwnCertificate(KeyStoreSource files, ReloadingKeyManager keys, Executor readers) {
+            this.files = files;
+            this.keys = keys;
+            this.readers = readers;
+        }
+
+        /** @throws IllegalArgumentException when one of the files can't be used; the message says which, and why */
+        static OwnCertificate of(KeyStoreSource files) {
+            return of(files, ForkJoinPool.commonPool());
+        }
+
+        /** @param readers where files are read; not where connections live, as that may take long */
+        static OwnCertificate of(KeyStoreSource files, Executor readers) {
+            try {
+                return new OwnCertificate(files, ReloadingKeyManager.of(files), readers);
+            } catch (IOException e) {
+                throw new IllegalArgumentException(String.valueOf(e.getMessage()), e);
+            }
+        }
+
+        private void readAgain() {
+            try {
+                if (keys.refresh()) {
+                    log.info("reloaded {}; new connections use the updated certificate", files);
+                }
+            } catch (IOException e) {
+                log.warn("cannot load a changed TLS file; keeping the previous certificate: {}", e.getMessage());
+            }
+        }
+
+        @Override
+        public @Nullable String chooseEngineClientAlias(
+                String[] keyType, Principal @Nullable [] issuers, @Nullable SSLEngine engine) {
+            readers.execute(this::readAgain);
+            return keys.chooseEngineClientAlias(keyType, issuers, engine);
+        }
+
+        @Override
+        public @Nullable String chooseClientAlias(
+                String[] keyType, Principal @Nullable [] issuers, @Nullable Socket socket) {
+            readers.execute(this::readAgain);
+            return keys.chooseClientAlias(keyType, issuers, socket);
+        }
+
+        @Override
+        public String @Nullable [] getClientAliases(String keyType, Principal @Nullable [] issuers) {
+            return keys.getClientAliases(keyType, issuers);
+        }
+
+        @Override
+        public String @Nullable [] getServerAliases(String keyType, Principal @Nullable [] issuers) {
+            return null; // it serves nobody
+        }
+
+        @Override
+        public @Nullable String chooseServerAlias(
+                String keyType, Principal @Nullable [] issuers, @Nullable Socket socket) {
+            return null;
+        }
+
+        @Override
+        public X509Certificate @Nullable [] getCertificateChain(String alias) {
+            return keys.getCertificateChain(alias);
+        }
+
+        @Override
+        public @Nullable PrivateKey getPrivateKey(String alias) {
+            return keys.getPrivateKey(alias);
+        }
+    }
+}

@@ -1,0 +1,117 @@
+package io.latchkey.client.internal.session;
+
+import io.latchkey.client.internal.session.ZkRequest.Body;
+import io.latchkey.protocol.FieldReader;
+import io.latchkey.protocol.FieldWriter;
+import io.latchkey.protocol.OpCode;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Requests of programs that copy a whole tree; applications don't need them. They concern ACLs, and all fields of a
+ * Stat.
+ */
+public final class TreeCopyRequest {
+    private TreeCopyRequest() {}
+
+    /** One entry of an ACL. */
+    public record Grant(int permissions, String scheme, String id) {}
+
+    /** All that clients are told of a node but its data and its times. */
+    public record WholeStat(
+            long czxid,
+            long mzxid,
+            long pzxid,
+            int cversion,
+            int aversion,
+            long ephemeralOwner,
+            int dataLength,
+            int children) {
+        /** How many children were ever made there: the number that the next sequential one gets. */
+        public int created() {
+            return Math.max(0, (cversion + children) / 2);
+        }
+
+        private static WholeStat read(FieldReader in) {
+            long czxid = in.readLong();
+            long mzxid = in.readLong();
+            in.readLong(); // ctime
+            in.readLong(); // mtime
+            in.readInt(); // version
+            int cversion = in.readInt();
+            int aversion = in.readInt();
+            long owner = in.readLong();
+            int length = in.readInt();
+            int children = in.readInt();
+            return new WholeStat(czxid, mzxid, in.readLong(), cversion, aversion, owner, length, children);
+        }
+    }
+
+    /** Data and Stat of a node. */
+    public record WholeNode(byte @Nullable [] data, WholeStat stat) {}
+
+    /** Reads a node; leaves a one-shot watch when it exists and a watcher is given. */
+    public static ZkRequest<WholeNode> readWhole(String path, @Nullable Watcher watcher) {
+        return ZkRequest.readNode(path, watcher, (in, chroot) -> new WholeNode(in.readBuffer(), WholeStat.read(in)));
+    }
+
+    /** The children of a node, and its Stat. */
+    public record Listing(List<String> names, WholeStat stat) {}
+
+    /**
+     * Lists a node. Leaves a one-shot watch for new and removed children, if the node exists and a watcher is given.
+     */
+    public static ZkRequest<Listing> readListing(String path, @Nullable Watcher watcher) {
+        return ZkRequest.listChildren(
+                OpCode.GET_CHILDREN2, path, watcher, (in, chroot) -> new Listing(in.readStrings(), WholeStat.read(in)));
+    }
+
+    /** Reads the Stat of a node. */
+    public static ZkRequest<WholeStat> readStat(String path) {
+        return ZkRequest.look(OpCode.EXISTS, path, false, (in, chroot) -> WholeStat.read(in));
+    }
+
+    /** Reads the ACL of a node. */
+    public static ZkRequest<List<Grant>> readAcl(String path) {
+        return ZkRequest.unordered(
+                OpCode.GET_ACL, (out, chroot) -> out.writeString(chroot.toServer(path)), (in, chroot) -> {
+                    List<Grant> acl = new ArrayList<>();
+                    for (int left = in.readInt(); left > 0; left--) {
+                        int permissions = in.readInt();
+                        acl.add(new Grant(permissions, in.readString(), in.readString()));
+                    }
+                    return List.copyOf(acl);
+                });
+    }
+
+    /** Replaces the ACL of a node. */
+    public static ZkRequest<Boolean> writeAcl(String path, List<Grant> acl) {
+        Body body = (out, chroot) -> {
+            out.writeString(chroot.toServer(path));
+            writeAcl(out, acl);
+            out.writeInt(-1);
+        };
+        return ZkRequest.ordered(OpCode.SET_ACL, body, ZkRequest.DONE);
+    }
+
+    /** Makes a persistent node. */
+    public static ZkRequest<Boolean> makeNode(String path, byte @Nullable [] data, List<Grant> acl) {
+        Body body = (out, chroot) -> {
+            out.writeString(chroot.toServer(path));
+            out.writeBuffer(data);
+            writeAcl(out, acl);
+            out.writeInt(0);
+        };
+        return ZkRequest.ordered(OpCode.CREATE, body, ZkRequest.DONE);
+    }
+
+    private static void writeAcl(FieldWriter out, List<Grant> acl) {
+        out.writeInt(acl.size());
+        for (Grant grant : acl) {
+            out.writeInt(grant.permissions());
+            out.writeString(grant.scheme());
+            out.writeString(grant.id());
+        }
+    }
+}

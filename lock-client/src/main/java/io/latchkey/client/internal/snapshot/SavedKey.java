@@ -1,8 +1,0 @@
-package io.latchkey.client.internal.snapshot;
-
-/**
- * A key as it was published.
- *
- * @param value byte by byte, so what was encrypted still is
- */
-public record SavedKey(String name, int version, long zxid, byte[] value) {}

@@ -1,0 +1,76 @@
+package io.latchkey.client;
+
+import static io.latchkey.client.testing.Waiting.awaitUninterruptibly;
+import static io.latchkey.client.testing.Waiting.get;
+import static io.latchkey.client.testing.Waiting.until;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.latchkey.client.session.NetworkLoop;
+import io.latchkey.client.testing.ClientTestBed;
+import io.latchkey.client.testing.ShiftedClock;
+import io.vertx.core.Vertx;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** An event loop that the application has given, and may do what it likes with. */
+class ExternalEventLoopTest extends ClientTestBase {
+    private static final AcquireOptions FOREVER = AcquireOptions.waitForever();
+
+    private final ShiftedClock clock = new ShiftedClock();
+
+    @Test
+    @Tag("trap-21")
+    void a_renewal_that_finds_no_time_to_run_leaves_no_lease_valid() throws Exception {
+        Vertx vertx = Vertx.vertx();
+        NetworkLoop loop = NetworkLoop.on(vertx);
+        CountDownLatch release = new CountDownLatch(1);
+        try {
+            LockClient client = bench.open(bench.options(bench.server.address(), ClientTestBed.STEADY)
+                    .clock(clock)
+                    .loop(loop));
+            long session = client.core.session().serverSession().id();
+            LockLease lease = client.lock("door").acquire();
+            CompletableFuture<LossReason> told = new CompletableFuture<>();
+            lease.onLost(told::complete, Runnable::run);
+            CompletableFuture<LockLease> next =
+                    bench.direct().lock("door").acquireAsync(FOREVER).toCompletableFuture();
+            until("two in the queue", () -> bench.queued("door") == 2);
+            loop.execute(() -> awaitUninterruptibly(release)); // the application's own code is stuck there
+            clock.jump(ClientTestBed.STEADY.multipliedBy(5).dividedBy(6)); // no server lets a session expire so early
+            assertThat(lease.isValid()).as("while the entry is there").isFalse();
+            assertThat(bench.queued("door")).isEqualTo(2);
+            bench.server.expire(session);
+            get(next).close();
+            assertThat(lease.isValid()).isFalse();
+            release.countDown();
+            // what had come in meanwhile may be looked at before the clock
+            assertThat(get(told)).isIn(LossReason.SESSION_EXPIRED, LossReason.ENTRY_REMOVED);
+            client.close();
+        } finally {
+            release.countDown();
+            get(vertx.close().toCompletionStage());
+        }
+    }
+
+    @Test
+    @Tag("trap-21")
+    void where_the_application_stops_the_loop_the_lease_ends_by_the_clock() throws Exception {
+        Vertx vertx = Vertx.vertx();
+        LockClient client = bench.open(bench.options(bench.server.address(), ClientTestBed.STEADY)
+                .clock(clock)
+                .loop(NetworkLoop.on(vertx)));
+        long session = client.core.session().serverSession().id();
+        LockLease lease = client.lock("door").acquire();
+        get(vertx.close().toCompletionStage());
+        assertThat(lease.isValid()).isTrue();
+        clock.jump(ClientTestBed.STEADY);
+        assertThat(lease.isValid()).isFalse();
+        client.close();
+        assertThat(get(lease.lost())).isEqualTo(LossReason.CLIENT_CLOSED);
+        assertThat(bench.queued("door")).as("nobody could tell the server").isEqualTo(1);
+        bench.server.expire(session);
+        until("the server has ended it", () -> bench.queued("door") == 0);
+    }
+}

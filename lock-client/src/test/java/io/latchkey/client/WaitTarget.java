@@ -1,0 +1,28 @@
+package io.latchkey.client;
+
+import io.latchkey.client.testing.ClientTestBed;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/** What can be waited for. */
+enum WaitTarget {
+    LOCK,
+    SEVERAL,
+    PERMITS;
+
+    CompletableFuture<? extends AutoCloseable> ask(LockClient client, String name, AcquireOptions options) {
+        return switch (this) {
+            case LOCK -> client.lock(name + "/a").acquireAsync(options).toCompletableFuture();
+            case SEVERAL ->
+                client.all(name + "/a", name + "/b").acquireAsync(options).toCompletableFuture();
+            case PERMITS -> client.semaphore(name, 2).acquireAsync(2, options).toCompletableFuture();
+        };
+    }
+
+    /** How many stand in queues or hold something below that name. */
+    int entries(ClientTestBed bench, String name) {
+        return List.of("a", "b", "locks", "leases").stream()
+                .mapToInt(part -> bench.queued(name + "/" + part))
+                .sum();
+    }
+}

@@ -1,0 +1,83 @@
+package io.latchkey.testing.api;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * What was released goes on working: things are added, and none is taken away. Each kind of thing has a file with a
+ * line for all that any release has offered.
+ */
+public final class ApiBaseline {
+    /** In a line that says what somebody has to give who uses the thing before it. */
+    public static final String NEEDS = " needs ";
+
+    private ApiBaseline() {}
+
+    /**
+     * Compares what there is with what there was.
+     *
+     * @param kind names the file
+     * @param now  a line for each thing
+     * @throws AssertionError when something is gone, or something released needs more than it did
+     */
+    public static void check(String kind, Collection<String> now) {
+        write(kind, now);
+        now.stream().filter(line -> line.contains(NEEDS)).map(ApiBaseline::user).forEach(user -> {
+            if (!now.contains(user)) {
+                throw new IllegalArgumentException("something needs more, but has no line of its own: " + user);
+            }
+        });
+        SortedSet<String> released = read(kind);
+        SortedSet<String> gone = new TreeSet<>(released);
+        gone.removeIf(line -> line.contains(NEEDS) || now.contains(line));
+        SortedSet<String> needed = new TreeSet<>(now);
+        needed.removeIf(line -> !line.contains(NEEDS) || released.contains(line) || !released.contains(user(line)));
+        if (!gone.isEmpty() || !needed.isEmpty()) {
+            throw new AssertionError(
+                    say("Released, and gone. It must come back, as it was; mark it as deprecated:", gone)
+                            + say("Released, and now needs what nobody gives it. It must do without:", needed));
+        }
+    }
+
+    private static String user(String line) {
+        return line.substring(0, line.indexOf(NEEDS));
+    }
+
+    private static String say(String what, Collection<String> lines) {
+        return lines.isEmpty()
+                ? ""
+                : Stream.concat(Stream.of(what), lines.stream()).collect(Collectors.joining("\n  ", "\n", "\n"));
+    }
+
+    private static void write(String kind, Collection<String> now) {
+        try {
+            Path folder = Files.createDirectories(Path.of("target", "released"));
+            Files.write(folder.resolve(kind + ".txt"), new TreeSet<>(now));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static SortedSet<String> read(String kind) {
+        String file = "/released/" + kind + ".txt";
+        try (InputStream in = ApiBaseline.class.getResourceAsStream(file)) {
+            if (in == null) {
+                throw new IllegalStateException("there is no " + file);
+            }
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .collect(Collectors.toCollection(TreeSet::new));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

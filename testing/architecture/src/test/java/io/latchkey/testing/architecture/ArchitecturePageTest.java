@@ -1,0 +1,122 @@
+package io.latchkey.testing.architecture;
+
+import static io.latchkey.client.testing.Repository.ROOT;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Reads the sources of all modules, and {@code docs/inside/architecture.md}. */
+class ArchitecturePageTest {
+    private static final String BASE = "io.latchkey.";
+
+    private static final List<String> SHIPPED = List.of(
+            "zab-engine",
+            "config-center-server",
+            "cli",
+            "lock-client",
+            "common/certificates",
+            "common/protocol",
+            "integrations/config-center-adapters",
+            "integrations/zookeeper-migration",
+            "integrations/latchkey-test",
+            "integrations/latchkey-spring-boot-starter",
+            "integrations/latchkey-microprofile-config");
+
+    private static final Pattern QUOTED = Pattern.compile("`([^`\n]+)`");
+    private static final Pattern PACKAGE = Pattern.compile("(zab|server|client|cli|compat|migration)(\\.[a-z]+)+");
+    private static final Pattern CLASS = Pattern.compile("([A-Z]\\w*[a-z]\\w*)(?:\\.([a-z]\\w*))?");
+
+    private record Source(String module, Path file, String text) {
+        /** Without {@link #BASE}. */
+        String packageName() {
+            Path java = ROOT.resolve(module).resolve("src/main/java");
+            String name = java.relativize(file.getParent()).toString().replace('/', '.');
+            return name.substring(BASE.length());
+        }
+    }
+
+    private static String read(Path file) {
+        try {
+            return Files.readString(file);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static List<Source> shipped() throws IOException {
+        List<Source> sources = new ArrayList<>();
+        for (String module : SHIPPED) {
+            try (Stream<Path> files = Files.walk(ROOT.resolve(module).resolve("src/main/java"))) {
+                files.filter(file -> file.toString().endsWith(".java"))
+                        .forEach(file -> sources.add(new Source(module, file, read(file))));
+            }
+        }
+        return sources;
+    }
+
+    /** What stands in backquotes on the page, pictures not included. */
+    private static Set<String> quoted() throws IOException {
+        String page =
+                Files.readString(ROOT.resolve("docs/inside/architecture.md")).replaceAll("(?s)```.*?```", "");
+        Set<String> quoted = new TreeSet<>();
+        QUOTED.matcher(page).results().forEach(match -> quoted.add(match.group(1)));
+        return quoted;
+    }
+
+    @Test
+    void the_page_names_every_shipped_package_and_no_other() throws IOException {
+        Set<String> packages = new TreeSet<>();
+        shipped().forEach(source -> packages.add(source.packageName()));
+        Set<String> named = quoted();
+        Set<String> missing = new TreeSet<>(packages);
+        missing.removeAll(named);
+        assertThat(missing).as("packages to add to docs/inside/architecture.md").isEmpty();
+        named.removeIf(word -> !PACKAGE.matcher(word).matches());
+        named.removeAll(packages);
+        assertThat(named)
+                .as("docs/inside/architecture.md names them, but there is no such package")
+                .isEmpty();
+    }
+
+    @Test
+    void classes_and_methods_that_the_page_names_are_there() throws IOException {
+        List<Source> sources = shipped();
+        List<String> missing = new ArrayList<>();
+        for (String word : quoted()) {
+            Matcher name = CLASS.matcher(word);
+            if (name.matches() && !isThere(name.group(1), name.group(2), sources)) {
+                missing.add(word);
+            }
+        }
+        assertThat(missing)
+                .as("docs/inside/architecture.md names them, but there is no such class or method")
+                .isEmpty();
+    }
+
+    private static boolean isThere(String className, String method, List<Source> sources) throws IOException {
+        if (className.equals(ArchitecturePageTest.class.getSimpleName())) {
+            return true;
+        }
+        Pattern declared = Pattern.compile("(class|record|interface|enum) " + className + "\\b");
+        for (Source source : sources) {
+            String text = source.text();
+            if (text.contains(className)
+                    && declared.matcher(text).find()
+                    && (method == null || text.contains(" " + method + "("))) {
+                return true;
+            }
+        }
+        return false;
+    }
+}

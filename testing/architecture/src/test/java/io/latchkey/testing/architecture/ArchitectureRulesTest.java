@@ -1,0 +1,441 @@
+package io.latchkey.testing.architecture;
+
+import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaAccess.Predicates.target;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.type;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
+import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.methods;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaModifier;
+import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.core.importer.Location;
+import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTest;
+import com.tngtech.archunit.lang.ArchRule;
+import io.latchkey.zab.core.InvariantViolationError;
+import io.latchkey.zab.core.Member;
+import io.latchkey.zab.core.QuorumConfig;
+import io.latchkey.zab.core.Zxid;
+import java.io.ObjectInputStream;
+import java.nio.ByteOrder;
+import java.security.SecureRandom;
+import java.util.Arrays;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.ThreadPoolExecutor;
+
+/** Dependency and coding rules for the engine, client, server and CLI. */
+@AnalyzeClasses(
+        packages = {
+            "io.latchkey.protocol",
+            "io.latchkey.zab",
+            "io.latchkey.client",
+            "io.latchkey.server",
+            "io.latchkey.compat",
+            "io.latchkey.migration",
+            "io.latchkey.cli"
+        },
+        importOptions = {ImportOption.DoNotIncludeTests.class, ArchitectureRulesTest.NoPackedTests.class})
+class ArchitectureRulesTest {
+    private static final String CORE = "io.latchkey.zab.core";
+    private static final String TREE = "io.latchkey.zab.tree";
+    private static final String PROTOCOL = "io.latchkey.protocol";
+    private static final String FORMAT = "io.latchkey.zab.codec";
+    private static final String STORAGE = "io.latchkey.zab.storage";
+    private static final String RUNTIME = "io.latchkey.zab.runtime..";
+    private static final String RUNTIME_API = "io.latchkey.zab.runtime";
+    private static final String COLLECTIONS = "kotlinx.collections.immutable..";
+    private static final String ENGINE = "io.latchkey.zab..";
+    private static final String CLIENT = "io.latchkey.client..";
+    private static final String CLIENT_NETWORK = "io.latchkey.client.internal.net";
+    private static final String SERVER = "io.latchkey.server..";
+    private static final String COMMANDS = "io.latchkey.cli..";
+    private static final String MAIN = "io\\.latchkey\\.cli\\.Main(\\$.*)?";
+
+    /** Test code that other modules use comes in a jar of its own. */
+    static final class NoPackedTests implements ImportOption {
+        @Override
+        public boolean includes(Location location) {
+            return !location.contains("-tests.jar");
+        }
+    }
+
+    private static final DescribedPredicate<JavaClass> LANGUAGE = resideInAnyPackage(
+                    "java.lang",
+                    "java.lang.invoke",
+                    "java.lang.runtime",
+                    "java.util",
+                    "java.util.function",
+                    "java.util.stream",
+                    "org.jspecify.annotations")
+            .as("the language and its collections");
+
+    private static final DescribedPredicate<JavaClass> OF_SERVER = resideInAnyPackage(SERVER, "io.latchkey.compat..");
+
+    // ---- all modules
+
+    /**
+     * The client's public packages are exempt: they create the implementations, which in turn implement their
+     * interfaces.
+     */
+    @ArchTest
+    static final ArchRule PACKAGES_ARE_ACYCLIC = slices().matching("io.latchkey.(**)")
+            .should()
+            .beFreeOfCycles()
+            .ignoreDependency(
+                    resideInAnyPackage("io.latchkey.client", "io.latchkey.client.session"),
+                    resideInAPackage("io.latchkey.client.internal.."));
+
+    @ArchTest
+    static final ArchRule NO_SYNCHRONIZED = methods().should().notHaveModifier(JavaModifier.SYNCHRONIZED);
+
+    @ArchTest
+    static final ArchRule NO_MUTABLE_STATICS =
+            fields().that().areStatic().should().beFinal();
+
+    @ArchTest
+    static final ArchRule NO_SLEEP = noClasses().should().callMethod(Thread.class, "sleep", long.class);
+
+    /** {@code Main} reads the environment and passes it on. */
+    @ArchTest
+    static final ArchRule NO_SYSTEM_SETTINGS = noClasses()
+            .that()
+            .haveNameNotMatching(MAIN)
+            .should()
+            .callMethodWhere(target(owner(type(System.class)))
+                    .and(target(
+                            nameMatching("getProperty|getProperties|setProperty|getenv|exit|load|loadLibrary|gc"))));
+
+    /** The exceptions stop a locked command when its parent process exits. */
+    @ArchTest
+    static final ArchRule THREAD_CREATION_IS_CONFINED = noClasses()
+            .that()
+            .resideOutsideOfPackages(RUNTIME, CLIENT_NETWORK)
+            .and()
+            .haveNameNotMatching(MAIN + "|.*\\.locks\\.LockedProcessRunner(\\$KeeperWatch\\$KeeperProgram)?")
+            .should()
+            .callConstructorWhere(target(owner(assignableTo(Thread.class))))
+            .orShould()
+            .dependOnClassesThat()
+            .areAssignableTo(ThreadPoolExecutor.class)
+            .orShould()
+            .dependOnClassesThat()
+            .areAssignableTo(Executors.class);
+
+    @ArchTest
+    static final ArchRule INVARIANT_VIOLATIONS_ARE_NOT_CAUGHT = noClasses()
+            .that()
+            .resideOutsideOfPackage(ENGINE)
+            .should()
+            .dependOnClassesThat()
+            .areAssignableTo(InvariantViolationError.class);
+
+    @ArchTest
+    static final ArchRule NO_JAVA_SERIALIZATION =
+            noClasses().should().dependOnClassesThat().areAssignableTo(ObjectInputStream.class);
+
+    @ArchTest
+    static final ArchRule CHRONICLE_IN_STORAGE_ONLY = noClasses()
+            .that()
+            .resideOutsideOfPackage(STORAGE)
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("net.openhft..");
+
+    @ArchTest
+    static final ArchRule PERSISTENT_COLLECTIONS_IN_TREE_ONLY = noClasses()
+            .that()
+            .resideOutsideOfPackage(TREE)
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage(COLLECTIONS);
+
+    // ---- the engine
+
+    @ArchTest
+    static final ArchRule CORE_IS_PURE = classes()
+            .that()
+            .resideInAPackage(CORE)
+            .should()
+            .onlyDependOnClassesThat(LANGUAGE.or(resideInAPackage(CORE)));
+
+    @ArchTest
+    static final ArchRule NO_HASH_ORDER_IN_CORE = noClasses()
+            .that()
+            .resideInAPackage(CORE)
+            .should()
+            .dependOnClassesThat(nameMatching("java\\.util\\.(HashMap|HashSet|IdentityHashMap|WeakHashMap)")
+                    .forSubtype());
+
+    @ArchTest
+    static final ArchRule PROTOCOL_KNOWS_NO_OTHER_PACKAGE = noClasses()
+            .that()
+            .resideInAPackage(PROTOCOL)
+            .should()
+            .dependOnClassesThat(resideInAPackage("io.latchkey..").and(not(resideInAPackage(PROTOCOL))));
+
+    @ArchTest
+    static final ArchRule TREE_IS_PURE = classes()
+            .that()
+            .resideInAPackage(TREE)
+            .should()
+            .onlyDependOnClassesThat(LANGUAGE.or(resideInAnyPackage(TREE, PROTOCOL, COLLECTIONS))
+                    .or(type(Zxid.class))
+                    .or(type(ByteOrder.class)));
+
+    @ArchTest
+    static final ArchRule FORMAT_KNOWS_TREE_AND_CONFIGURATIONS_ALONE = noClasses()
+            .that()
+            .resideInAPackage(FORMAT)
+            .should()
+            .dependOnClassesThat(resideInAnyPackage(CORE, STORAGE, RUNTIME)
+                    .and(not(type(QuorumConfig.class)))
+                    .and(not(type(Member.class)))
+                    .and(not(type(Member.Kind.class))));
+
+    @ArchTest
+    static final ArchRule STORAGE_KNOWS_CORE_ALONE = noClasses()
+            .that()
+            .resideInAPackage(STORAGE)
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage(TREE, RUNTIME);
+
+    @ArchTest
+    static final ArchRule THE_ENGINE_KNOWS_NO_SERVER = noClasses()
+            .that()
+            .resideInAPackage(ENGINE)
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage("io.vertx..", "io.netty..", "org.apache..", SERVER, CLIENT);
+
+    @ArchTest
+    static final ArchRule EXECUTORS_OF_THE_ENGINE_IN_RUNTIME_ONLY = noClasses()
+            .that()
+            .resideInAnyPackage(CORE, TREE, FORMAT, STORAGE, "io.latchkey.zab.platform")
+            .should()
+            .dependOnClassesThat()
+            .areAssignableTo(Executor.class);
+
+    @ArchTest
+    static final ArchRule ENGINE_THREADS_ARE_NOT_INTERRUPTED = noClasses()
+            .that()
+            .resideInAPackage(RUNTIME)
+            .and()
+            .haveSimpleNameNotEndingWith("Threads")
+            .should()
+            .callMethod(Thread.class, "interrupt");
+
+    /** The wall clock enters as a port, and is read for the times of znodes alone. */
+    @ArchTest
+    static final ArchRule ENGINE_CLOCKS_ARE_INJECTED = noClasses()
+            .that()
+            .resideInAPackage(ENGINE)
+            .and()
+            .haveNameNotMatching(".*\\.(ReplicatedServer|EngineEnvironment\\$ThreadTicker)")
+            .should()
+            .callMethodWhere(target(owner(type(System.class))).and(target(nameMatching("currentTimeMillis|nanoTime"))))
+            .orShould()
+            .callMethodWhere(target(owner(resideInAPackage("java.time.."))).and(target(nameMatching("now"))));
+
+    @ArchTest
+    static final ArchRule RUNTIME_HAS_NO_CYCLES_WITH_OTHERS = noClasses()
+            .that()
+            .resideInAnyPackage(CORE, TREE, FORMAT, STORAGE)
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage(RUNTIME);
+
+    /** Of {@code runtime}: each package may depend only on later ones, and on the public interface. */
+    private static final List<String> RUNTIME_LAYERS =
+            List.of("engine", "leader", "recovery", "peers", "snapshots", "log", "dispatch");
+
+    @ArchTest
+    static void runtime_packages_are_layered(JavaClasses all) {
+        String[] layers =
+                RUNTIME_LAYERS.stream().map(layer -> RUNTIME_API + "." + layer).toArray(String[]::new);
+        noClasses()
+                .that()
+                .resideInAPackage(RUNTIME_API)
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage(layers)
+                .check(all);
+        for (int i = 1; i < layers.length; i++) {
+            noClasses()
+                    .that()
+                    .resideInAPackage(layers[i])
+                    .should()
+                    .dependOnClassesThat()
+                    .resideInAnyPackage(Arrays.copyOf(layers, i))
+                    .check(all);
+        }
+    }
+
+    // ---- the client
+
+    @ArchTest
+    static final ArchRule THE_CLIENT_KNOWS_NEITHER_ENGINE_NOR_SERVER = noClasses()
+            .that()
+            .resideInAPackage(CLIENT)
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage(ENGINE, SERVER, "org.apache..");
+
+    /** Only applications that supply an event loop need Vert.x. */
+    @ArchTest
+    static final ArchRule VERTX_IS_OPTIONAL_IN_THE_CLIENT = noClasses()
+            .that()
+            .resideInAPackage(CLIENT)
+            .and()
+            .haveNameNotMatching(".*\\.(session\\.NetworkLoop|internal\\.net\\.VertxNetwork.*)")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("io.vertx..");
+
+    @ArchTest
+    static final ArchRule NO_INTERNALS_OF_VERTX_IN_THE_CLIENT = noClasses()
+            .that()
+            .resideInAPackage(CLIENT)
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage("io.vertx.core.internal..", "io.netty..");
+
+    /** Applications need not have these. */
+    @ArchTest
+    static final ArchRule MICROMETER_AND_YAML_ARE_OPTIONAL = noClasses()
+            .that()
+            .resideInAPackage(CLIENT)
+            .and()
+            .haveNameNotMatching(".*\\.(metrics\\..*|internal\\.binding\\.DocumentParser\\$YamlText)")
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage("io.micrometer..", "org.yaml..");
+
+    /** Otherwise simulations would not be deterministic. */
+    @ArchTest
+    static final ArchRule CLIENT_SOCKETS_RANDOMNESS_AND_TIME_ARE_INJECTED = noClasses()
+            .that()
+            .resideInAPackage(CLIENT)
+            .and()
+            .resideOutsideOfPackage(CLIENT_NETWORK)
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("java.nio.channels..")
+            .orShould()
+            .callMethod(UUID.class, "randomUUID")
+            .orShould()
+            .callMethod(Math.class, "random")
+            .orShould()
+            .dependOnClassesThat()
+            .belongToAnyOf(ThreadLocalRandom.class, SecureRandom.class)
+            .orShould()
+            .callMethod(System.class, "currentTimeMillis");
+
+    @ArchTest
+    static final ArchRule ONE_CLOCK = noClasses()
+            .that()
+            .resideInAPackage(CLIENT)
+            .and()
+            .doNotHaveFullyQualifiedName("io.latchkey.client.session.MonotonicClock")
+            .should()
+            .callMethod(System.class, "nanoTime");
+
+    // ---- the server
+
+    @ArchTest
+    static final ArchRule ONLY_THE_NODE_KNOWS_THE_DISK = noClasses()
+            .that(OF_SERVER.and(not(resideInAnyPackage("io.latchkey.server", "io.latchkey.server.backup"))))
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage(STORAGE);
+
+    @ArchTest
+    static final ArchRule PEERS_KNOW_ONLY_THE_PORT_OF_THE_ENGINE = noClasses()
+            .that()
+            .resideInAPackage("io.latchkey.server.peer")
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage(
+                    CORE,
+                    TREE,
+                    FORMAT,
+                    "io.latchkey.server",
+                    "io.latchkey.server.settings",
+                    "io.latchkey.server.replica",
+                    "io.latchkey.server.zk",
+                    "io.latchkey.server.http..");
+
+    @ArchTest
+    static final ArchRule SERVER_COMMON_IS_INDEPENDENT = noClasses()
+            .that()
+            .resideInAPackage("io.latchkey.server.common")
+            .should()
+            .dependOnClassesThat(
+                    resideInAPackage("io.latchkey..").and(resideOutsideOfPackage("io.latchkey.server.common")));
+
+    @ArchTest
+    static final ArchRule SETTINGS_START_NOTHING = noClasses()
+            .that()
+            .resideInAPackage("io.latchkey.server.settings")
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage("io.vertx..", "io.netty..");
+
+    @ArchTest
+    static final ArchRule THE_SERVER_KNOWS_NEITHER_CLIENT_NOR_COMMAND_LINE = noClasses()
+            .that(OF_SERVER)
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage(CLIENT, COMMANDS, "picocli..");
+
+    @ArchTest
+    static final ArchRule HTTP_AND_CLIENT_PORT_MEET_IN_CONNECTIONS_ONLY = noClasses()
+            .that()
+            .resideInAPackage("io.latchkey.server.zk")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("io.latchkey.server.http..");
+
+    // ---- the command line
+
+    @ArchTest
+    static final ArchRule ONLY_INSPECT_KNOWS_THE_DISK = noClasses()
+            .that()
+            .resideInAPackage(COMMANDS)
+            .and()
+            .haveNameNotMatching(".*\\.Inspect[^.]*") // with the classes in it
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage(STORAGE);
+
+    /**
+     * Locks must not depend on a clock that people set; one of these prints the time, the others ask what was since
+     * then.
+     */
+    @ArchTest
+    static final ArchRule ONLY_ELECT_AUDIT_AND_BACKUP_READ_THE_CLOCK = noClasses()
+            .that()
+            .resideInAPackage(COMMANDS)
+            .and()
+            .haveNameNotMatching(".*\\.(Elect|Audit|Backup)Command")
+            .should()
+            .callMethod(System.class, "currentTimeMillis")
+            .orShould()
+            .callMethodWhere(target(nameMatching("now")).and(target(owner(resideInAPackage("java.time")))));
+}

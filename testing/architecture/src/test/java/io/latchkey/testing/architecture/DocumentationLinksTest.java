@@ -1,0 +1,143 @@
+package io.latchkey.testing.architecture;
+
+import static io.latchkey.client.testing.Repository.ROOT;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The documentation index lists every page, and every link resolves. */
+class DocumentationLinksTest {
+    private static final Pattern LINK = Pattern.compile("\\]\\((?!https?:)([^)\\s#]*)(?:#([^)\\s]+))?\\)");
+    private static final Pattern HEADING = Pattern.compile("(?m)^#+ +(.+)$");
+    private static final Pattern TABLE_HEADER = Pattern.compile("(?m)^\\|.*(?=\n\\| *:?---)");
+    private static final Pattern CODE = Pattern.compile("(?s)```\\w+\n(.*?)```");
+    /** Of commands, settings and Java. */
+    private static final Pattern COMMENT = Pattern.compile("(?m) *(# |// ).*$");
+
+    private static final Pattern RELEASED = Pattern.compile("(?m)^## (\\S+), \\d{4}-");
+    private static final Pattern VERSION = Pattern.compile("<version>(.*)</version>");
+    private static final Pattern DEPENDENCY = Pattern.compile(
+            "(?:io\\.latchkey:[a-z-]+:|<groupId>io\\.latchkey</groupId>\\s*<artifactId>[a-z-]+</artifactId>\\s*<version>)"
+                    + "([0-9][\\w.-]*)");
+
+    private static List<Path> pages() throws IOException {
+        try (Stream<Path> docs = Files.walk(ROOT.resolve("docs"))) {
+            return Stream.concat(
+                            docs.filter(page -> page.toString().endsWith(".md")),
+                            Stream.of(
+                                            "README.md",
+                                            "README.zh.md",
+                                            "CHANGELOG.md",
+                                            "CONTRIBUTING.md",
+                                            "SECURITY.md",
+                                            "benchmarks/results/README.md",
+                                            "samples/README.md")
+                                    .map(ROOT::resolve))
+                    .toList();
+        }
+    }
+
+    /** Without the code in it. */
+    private static String text(Path page) throws IOException {
+        return Files.readString(page).replaceAll("(?s)```.*?```", "");
+    }
+
+    /** As GitHub makes addresses of headings. */
+    private static Set<String> headings(Path page) throws IOException {
+        return HEADING.matcher(text(page))
+                .results()
+                .map(heading -> heading.group(1)
+                        .toLowerCase(Locale.ROOT)
+                        .replaceAll("[^\\p{L}\\p{N} _-]", "")
+                        .replace(' ', '-'))
+                .collect(Collectors.toSet());
+    }
+
+    @Test
+    void the_index_lists_every_page() throws IOException {
+        Set<String> listed = LINK.matcher(text(ROOT.resolve("docs/README.md")))
+                .results()
+                .map(link -> "docs/" + link.group(1))
+                .collect(Collectors.toSet());
+        for (Path page : pages()) {
+            String name = ROOT.relativize(page).toString();
+            if (name.startsWith("docs/") && !name.equals("docs/README.md")) {
+                assertThat(listed).contains(name);
+            }
+        }
+    }
+
+    @Test
+    void each_link_leads_to_a_file_and_a_heading() throws IOException {
+        List<String> astray = new ArrayList<>();
+        for (Path page : pages()) {
+            for (MatchResult link : LINK.matcher(text(page)).results().toList()) {
+                Path to = link.group(1).isEmpty() ? page : page.resolveSibling(link.group(1));
+                boolean there = Files.exists(to)
+                        && (link.group(2) == null || headings(to).contains(link.group(2)));
+                if (!there) {
+                    astray.add(ROOT.relativize(page) + ": " + link.group());
+                }
+            }
+        }
+        assertThat(astray).isEmpty();
+    }
+
+    @Test
+    void every_table_column_has_a_header() throws IOException {
+        for (Path page : pages()) {
+            assertThat(TABLE_HEADER.matcher(text(page)).results().map(MatchResult::group))
+                    .as("%s", ROOT.relativize(page))
+                    .noneMatch(header -> header.matches(".*\\| *\\|.*"));
+        }
+    }
+
+    /** Only comments are in another language. */
+    @ParameterizedTest
+    @ValueSource(strings = {"README", "docs/quick-start", "docs/use/command-line"})
+    void chinese_pages_have_the_same_commands_and_code(String page) throws IOException {
+        assertThat(code(page + ".zh.md")).isEqualTo(code(page + ".md")).hasSizeGreaterThan(4);
+    }
+
+    /** What is released last; before the first release, what a clone makes. */
+    private static String version() throws IOException {
+        return Stream.of(
+                        RELEASED.matcher(Files.readString(ROOT.resolve("CHANGELOG.md"))),
+                        VERSION.matcher(Files.readString(ROOT.resolve("pom.xml"))))
+                .filter(Matcher::find)
+                .map(found -> found.group(1))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    @Test
+    void people_copy_the_version_that_they_can_have() throws IOException {
+        Set<String> named = new TreeSet<>();
+        for (Path page : pages()) {
+            DEPENDENCY.matcher(Files.readString(page)).results().forEach(found -> named.add(found.group(1)));
+        }
+        assertThat(named).as("'bin/release VERSION --pages' changes all").containsExactly(version());
+    }
+
+    private static List<String> code(String page) throws IOException {
+        return CODE.matcher(Files.readString(ROOT.resolve(page)))
+                .results()
+                .map(block -> COMMENT.matcher(block.group(1)).replaceAll(""))
+                .toList();
+    }
+}

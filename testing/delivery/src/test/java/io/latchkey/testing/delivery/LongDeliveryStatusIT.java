@@ -1,0 +1,15 @@
+package io.latchkey.testing.delivery;
+
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
+
+/** The same for longer. */
+@Tag("long")
+@Timeout(value = 3, unit = TimeUnit.HOURS)
+class LongDeliveryStatusIT extends DeliveryStatusIT {
+    @Override
+    int steps() {
+        return Integer.getInteger("truth.steps", 2_000);
+    }
+}

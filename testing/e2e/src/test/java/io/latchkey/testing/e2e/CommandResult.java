@@ -1,0 +1,35 @@
+package io.latchkey.testing.e2e;
+
+import io.latchkey.cli.LatchkeyCommand;
+import io.latchkey.server.ProcessContext;
+import java.io.InputStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+
+/** What became of a command, and all that it said. */
+record CommandResult(int exitCode, String said) {
+    /** A process of its own, as shells start it. */
+    static CommandResult alone(Path dir, List<String> arguments) throws InterruptedException {
+        try (Program program = Program.latchkey(dir.resolve("command-" + System.nanoTime()), arguments)) {
+            int exitCode = program.awaitEnd();
+            return new CommandResult(exitCode, program.said());
+        }
+    }
+
+    /** The same code without a process, where a test has shown the command as a process already. */
+    static CommandResult here(List<String> arguments) {
+        StringWriter said = new StringWriter();
+        ProcessContext context = new ProcessContext(
+                Map.of(), "tester", Path.of("").toAbsolutePath(), InputStream.nullInputStream(), List.of(), end -> {});
+        String[] words = arguments.toArray(String[]::new);
+        int exitCode = LatchkeyCommand.execute(
+                LatchkeyCommand.commandLine(context, words)
+                        .setOut(new PrintWriter(said, true))
+                        .setErr(new PrintWriter(said, true)),
+                words);
+        return new CommandResult(exitCode, said.toString());
+    }
+}

@@ -1,0 +1,147 @@
+package io.latchkey.testing.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.latchkey.client.testing.Ports;
+import io.latchkey.client.testing.Repository;
+import io.latchkey.client.testing.Tools;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Runs the shell commands of each documentation page in order. */
+@Tag("e2e")
+class DocumentationCommandsIT {
+    /** Runs a page's commands, after the setup script with the page's name in the same directory. */
+    private static final Path READER =
+            Path.of("src", "test", "resources", "pages", "reader.sh").toAbsolutePath();
+
+    /** Keeps what it was called with: a line for each word, and an empty one behind them. */
+    private static final String STUB = """
+            #!/bin/sh
+            printf '%s\\n' "${0##*/}" "$@" "" >>"$HOME/typed"
+            """;
+
+    /** The program that a language reads from its input, which would otherwise be the commands that follow. */
+    private static final String READS = "cat >>\"$HOME/typed\"\necho >>\"$HOME/typed\"\n";
+
+    /** The same for both shells. */
+    private static final String DATE = "#!/bin/sh\necho 2026-12-24T16:00:00Z\n";
+
+    private static final List<String> PROGRAMS = List.of(
+            "latchkey latchkey-bench latchkey-sim test lint mvn java npm pip curl openssl git age gpg sudo docker kubectl head"
+                    .split(" "));
+
+    @TempDir
+    Path dir;
+
+    static List<Path> pages() throws IOException {
+        return ManualPages.all();
+    }
+
+    /** Pages whose commands need a running server. Chinese pages repeat them; the excluded pages have their own tests. */
+    static List<Path> manual() throws IOException {
+        return ManualPages.all().stream()
+                .filter(page -> page.toString()
+                        .matches(".*/(use|run|migrate)/(?!install|kubernetes|deployment|python|node)[a-z-]+\\.md"))
+                .toList();
+    }
+
+    /** What arrives at the programs when all blocks of a page are pasted into a shell: each with its arguments. */
+    private List<List<String>> typed(Path page, String... shell) throws Exception {
+        Tools.require(shell[0]);
+        Path home = Files.createDirectory(dir.resolve(page.getFileName() + "-" + shell[0]));
+        Path bin = Files.createDirectory(home.resolve("bin"));
+        for (String program :
+                Stream.concat(PROGRAMS.stream(), Stream.of("python3", "node")).toList()) {
+            String stub = PROGRAMS.contains(program) ? STUB : STUB + READS;
+            assertThat(Files.writeString(bin.resolve(program), stub).toFile().setExecutable(true))
+                    .isTrue();
+        }
+        assertThat(Files.writeString(bin.resolve("date"), DATE).toFile().setExecutable(true))
+                .isTrue();
+        String blocks = ManualPages.blocks(page).collect(Collectors.joining()).replaceAll("/(tmp|var|etc)/", dir + "/");
+        ProcessBuilder builder = new ProcessBuilder(shell)
+                .directory(home.toFile())
+                .redirectInput(Files.writeString(home.resolve("blocks"), blocks).toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(home.resolve("said").toFile());
+        builder.environment().put("HOME", home.toString());
+        builder.environment().merge("PATH", bin.toString(), (path, first) -> first + File.pathSeparator + path);
+        builder.start().waitFor();
+        return Stream.of(Files.readString(home.resolve("typed"))
+                        .replace(home.toString(), "~")
+                        .split("\n\n+"))
+                .map(command -> List.of(command.split("\n")))
+                .toList();
+    }
+
+    /** An interactive zsh, as on Macs, takes comments for arguments. */
+    @ParameterizedTest
+    @MethodSource("pages")
+    void both_shells_understand_them_alike(Path page) throws Exception {
+        List<List<String>> commands = typed(page, "bash", "--norc", "-i");
+        assertThat(commands).isNotEmpty().allSatisfy(words -> assertThat(words).doesNotContain("#"));
+        assertThat(typed(page, "zsh", "-f", "-i")).containsExactlyInAnyOrderElementsOf(commands);
+        Path english = page.resolveSibling(page.getFileName().toString().replace(".zh", ""));
+        if (!english.equals(page)) {
+            assertThat(typed(english, "bash", "--norc", "-i"))
+                    .as("the English page")
+                    .containsAll(commands);
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("manual")
+    void each_command_works_when_its_turn_comes(Path page) throws Exception {
+        Stream.of("curl", "git", "jq", "openssl", "python3").forEach(Tools::require);
+        Path key = Files.writeString(dir.resolve("apollo.key"), "only this server knows it");
+        String centers = "clientsOf: [nacos, apollo, spring-cloud-config]\n  apolloKeyFile: " + key
+                + "\n  nacosGrpcPort: " + Ports.free();
+        try (Cluster cluster = Cluster.startedWithHttp(dir, 1, centers)) {
+            String commands = here(ManualPages.blocks(page).collect(Collectors.joining()), cluster);
+            String name = page.getFileName().toString().replace(".md", "");
+            Path said = dir.resolve("said");
+            ProcessBuilder reader = new ProcessBuilder(
+                            "bash",
+                            READER.toString(),
+                            Files.writeString(dir.resolve("commands"), commands).toString(),
+                            name)
+                    .directory(Files.createDirectory(dir.resolve("desk")).toFile())
+                    .redirectInput(new File("/dev/null"))
+                    .redirectErrorStream(true)
+                    .redirectOutput(said.toFile());
+            reader.environment()
+                    .putAll(Map.of(
+                            "HOME",
+                            dir.toString(),
+                            "LATCHKEY_API",
+                            cluster.api(1),
+                            "LATCHKEY_SERVER",
+                            cluster.server(1),
+                            "LATCHKEY_LOGIN_FILE",
+                            dir.resolve("login").toString()));
+            String bin = Repository.DISTRIBUTION.resolve("bin").toString();
+            reader.environment().merge("PATH", bin, (path, first) -> first + File.pathSeparator + path);
+            assertThat(reader.start().waitFor()).as(Files.readString(said)).isZero();
+        }
+    }
+
+    /** The addresses of the examples are this server's; Apollo's own config service is not there. */
+    private String here(String commands, Cluster cluster) {
+        return commands.replace("bin/latchkey", "latchkey")
+                .replaceAll("(?<= )/(etc|var|tmp)/", dir + "/$1/")
+                .replace(" --released http://apollo-config.example:8080", "")
+                .replaceAll("https?://([a-z-]+\\.example|[abc]):8080|localhost:808\\d", cluster.api(1))
+                .replace("localhost:2181", cluster.server(1));
+    }
+}

@@ -1,0 +1,68 @@
+package io.latchkey.testing.e2e;
+
+import io.latchkey.client.testing.CurrentTestClass;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.LifecycleMethodExecutionExceptionHandler;
+import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
+
+/** When a test fails, the ends of what its programs said go into its output; the files themselves are gone after it. */
+public final class FailureOutputExtension
+        implements TestExecutionExceptionHandler, LifecycleMethodExecutionExceptionHandler {
+    private static final int ENDED_MAX = 3;
+    private static final int LINES_MAX = 12;
+
+    /** Of each test class those that run, and the last ones that ended. */
+    private static final Map<String, Deque<Program>> PROGRAMS = new HashMap<>();
+
+    private static Deque<Program> programs() {
+        return PROGRAMS.computeIfAbsent(String.valueOf(CurrentTestClass.name()), name -> new ArrayDeque<>());
+    }
+
+    static synchronized void remember(Program program) {
+        Deque<Program> programs = programs();
+        programs.remove(program); // one that several classes share is remembered for each of their tests
+        programs.addLast(program);
+        long ended = programs.stream().filter(one -> !one.running()).count();
+        for (Iterator<Program> all = programs.iterator(); ended > ENDED_MAX && all.hasNext(); ) {
+            if (!all.next().running()) {
+                all.remove();
+                ended--;
+            }
+        }
+    }
+
+    private static synchronized void print() {
+        for (Program program : programs()) {
+            List<String> lines = program.lastSaid().lines().toList();
+            System.out.println(
+                    "---- " + program + (program.running() ? " runs" : " has ended") + ", and said at last:");
+            lines.subList(Math.max(0, lines.size() - LINES_MAX), lines.size()).forEach(System.out::println);
+        }
+    }
+
+    private static void tell(Throwable failure) throws Throwable {
+        print();
+        throw failure;
+    }
+
+    @Override
+    public void handleTestExecutionException(ExtensionContext context, Throwable failure) throws Throwable {
+        tell(failure);
+    }
+
+    @Override
+    public void handleBeforeAllMethodExecutionException(ExtensionContext context, Throwable failure) throws Throwable {
+        tell(failure);
+    }
+
+    @Override
+    public void handleBeforeEachMethodExecutionException(ExtensionContext context, Throwable failure) throws Throwable {
+        tell(failure);
+    }
+}

@@ -1,0 +1,37 @@
+package io.latchkey.testing.e2e;
+
+import io.latchkey.client.testing.Repository;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** README and manual, with the commands in them. */
+final class ManualPages {
+    private static final Pattern BLOCK = Pattern.compile("(?ms)^```sh\n(.*?)^```");
+
+    private ManualPages() {}
+
+    /** Those with commands. */
+    static List<Path> all() throws IOException {
+        try (Stream<Path> files =
+                Stream.concat(Files.list(Repository.ROOT), Files.walk(Repository.ROOT.resolve("docs")))) {
+            return files.filter(file -> file.toString().endsWith(".md"))
+                    .distinct()
+                    .filter(file -> blocks(file).findAny().isPresent())
+                    .sorted()
+                    .toList();
+        }
+    }
+
+    /** What a page says to type into a shell, in its order. */
+    static Stream<String> blocks(Path page) {
+        try {
+            return BLOCK.matcher(Files.readString(page)).results().map(block -> block.group(1));
+        } catch (IOException e) {
+            throw new java.io.UncheckedIOException(e);
+        }
+    }
+}

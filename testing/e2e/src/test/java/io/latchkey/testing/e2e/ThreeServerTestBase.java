@@ -1,0 +1,17 @@
+package io.latchkey.testing.e2e;
+
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Inherited;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.parallel.ResourceLock;
+
+/** Tests of the servers that {@link ThreeServers} gives. One class at a time has them, since it may kill some. */
+@Inherited
+@Target(ElementType.TYPE)
+@Retention(RetentionPolicy.RUNTIME)
+@ExtendWith(ThreeServers.class)
+@ResourceLock("three servers")
+@interface ThreeServerTestBase {}

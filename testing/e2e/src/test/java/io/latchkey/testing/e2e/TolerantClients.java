@@ -1,0 +1,28 @@
+package io.latchkey.testing.e2e;
+
+import io.latchkey.client.ClientOptions;
+import io.latchkey.client.ConfigClient;
+import io.latchkey.client.LockClient;
+import java.time.Duration;
+
+/** Clients of ours that lose nothing because a busy machine lets them or their servers wait. */
+public final class TolerantClients {
+    static final Duration SESSION = Duration.ofMinutes(2);
+
+    private TolerantClients() {}
+
+    static ClientOptions.Builder options(String servers) {
+        return ClientOptions.builder(servers)
+                .sessionTimeout(SESSION)
+                .connectTimeout(Waiting.DEADLINE)
+                .requestTimeout(Waiting.DEADLINE);
+    }
+
+    public static LockClient lockClient(String servers) {
+        return LockClient.connect(options(servers).build());
+    }
+
+    static ConfigClient configClient(String servers) {
+        return ConfigClient.connect(options(servers).build());
+    }
+}

@@ -1,0 +1,104 @@
+package io.latchkey.testing.e2e.browser;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** What others do meanwhile, over HTTP. */
+final class ConcurrentEditor {
+    private final HttpClient client = HttpClient.newHttpClient();
+    private final String namespaces;
+
+    ConcurrentEditor(String api) {
+        this.namespaces = api + "/api/v1/namespaces/";
+    }
+
+    private HttpResponse<byte[]> ask(HttpRequest.Builder request) throws IOException, InterruptedException {
+        return client.send(request.build(), BodyHandlers.ofByteArray());
+    }
+
+    private HttpRequest.Builder key(String namespace, String key) {
+        return HttpRequest.newBuilder(URI.create(namespaces + namespace + "/keys/" + key + "?raw"));
+    }
+
+    void publish(String namespace, String key, byte[] value) throws IOException, InterruptedException {
+        publish(namespace, key, value, "another user", "");
+    }
+
+    void publish(String namespace, String key, byte[] value, String author, String comment)
+            throws IOException, InterruptedException {
+        URI address = URI.create(namespaces + encoded(namespace) + "/keys/" + encoded(key));
+        HttpResponse<byte[]> answer = ask(HttpRequest.newBuilder(address)
+                .header("Content-Type", "application/octet-stream")
+                .header("Latchkey-Author", encoded(author))
+                .header("Latchkey-Comment", encoded(comment))
+                .PUT(BodyPublishers.ofByteArray(value)));
+        assertThat(answer.statusCode()).isBetween(200, 201);
+    }
+
+    static String encoded(String text) {
+        return URLEncoder.encode(text, StandardCharsets.UTF_8)
+                .replace("+", "%20")
+                .replace("%2F", "/");
+    }
+
+    void publish(String namespace, String key, String value) throws IOException, InterruptedException {
+        publish(namespace, key, value.getBytes(StandardCharsets.UTF_8));
+    }
+
+    void delete(String namespace, String key) throws IOException, InterruptedException {
+        URI address = URI.create(namespaces + namespace + "/keys/" + key);
+        assertThat(ask(HttpRequest.newBuilder(address).DELETE()).statusCode()).isEqualTo(200);
+    }
+
+    /** New keys, all in one release. */
+    void publishTogether(String namespace, List<String> keys) throws IOException, InterruptedException {
+        String changes = keys.stream()
+                .map(key -> "{\"key\":\"" + key + "\",\"value\":\"1\"}")
+                .collect(Collectors.joining(","));
+        HttpResponse<byte[]> answer = ask(HttpRequest.newBuilder(URI.create(namespaces + namespace + "/releases"))
+                .header("Content-Type", "application/json")
+                .POST(BodyPublishers.ofString("{\"author\":\"Cy\",\"changes\":[" + changes + "]}")));
+        assertThat(answer.statusCode()).isEqualTo(201);
+    }
+
+    /** Says what a key holds. */
+    void describe(String namespace, String key, String schema) throws IOException, InterruptedException {
+        String formats = "{\"keys\":{\"" + key + "\":{\"schema\":" + schema + "}}}";
+        HttpResponse<byte[]> answer = ask(HttpRequest.newBuilder(URI.create(namespaces + namespace + "/formats"))
+                .header("Content-Type", "application/json")
+                .PUT(BodyPublishers.ofString(formats)));
+        assertThat(answer.statusCode()).isEqualTo(200);
+    }
+
+    /** From then on everybody has to sign in. The server must not require the administrator's key. */
+    void makeAdministrator(String name, String password) throws IOException, InterruptedException {
+        URI address = URI.create(namespaces).resolve("../access/users/" + name);
+        HttpResponse<byte[]> answer = ask(HttpRequest.newBuilder(address)
+                .header("Content-Type", "application/json")
+                .PUT(BodyPublishers.ofString("{\"password\":\"" + password + "\",\"roles\":[\"admin\"]}")));
+        assertThat(answer.statusCode()).isEqualTo(200);
+    }
+
+    byte[] bytes(String namespace, String key) throws IOException, InterruptedException {
+        return ask(key(namespace, key).GET()).body();
+    }
+
+    String text(String namespace, String key) throws IOException, InterruptedException {
+        return new String(bytes(namespace, key), StandardCharsets.UTF_8);
+    }
+
+    boolean has(String namespace, String key) throws IOException, InterruptedException {
+        return ask(key(namespace, key).GET()).statusCode() == 200;
+    }
+}

@@ -1,0 +1,116 @@
+package io.latchkey.zab.sim;
+
+import java.util.List;
+
+/**
+ * Mistakes that somebody might make in the client, each as a change of its own source: the simulator runs the client
+ * with it, and must find it.
+ */
+enum ClientMutations {
+    ENTRY_TAKEN_TWICE(
+            1,
+            "an entry is asked for again as if for the first time",
+            edit("lock/EntryRequest", "asker.request(session != null)", "asker.request(false)")),
+    TOKEN_FROM_NUMBER(
+            1,
+            "the number in an entry's name is taken for a token",
+            edit(
+                    "lock/LockAttempt",
+                    "czxid = itsCzxid;",
+                    "czxid = Long.parseLong(entry.substring(entry.length() - 10));")),
+    READS_COUNTED(
+            762,
+            "a client takes answers to reads for a sign that its session lives",
+            edit("session/Link", "error == 0 && pending.request.ordered", "error == 0")),
+    VALID_FROM_RECEIPT(
+            80,
+            "a client counts the life of its session from when an answer came",
+            edit("session/ZkSession", "current.acknowledged(sentNanos);", "current.acknowledged(clock.nanos());")),
+    VALID_WITHOUT_SESSION(
+            3,
+            "a lease does not end with the session by itself",
+            edit("lock/Hold", "Math.min(home.remainingNanos(), untilLimitNanos())", "untilLimitNanos()")),
+    RELEASED_ONCE(
+            17,
+            "a lost answer to a release is taken for a good one",
+            edit("watch/NodeRemoval", "maybeDone = true;\n                    ask();", "end(true);")),
+    WITHDRAWN_LEFT(
+            1,
+            "an entry whose making was under way when its wait was given up stays",
+            edit(
+                    "lock/LockAttempt",
+                    "if (isDone()) {\n            removeEntry();",
+                    "if (false) {\n            removeEntry();")),
+    PERMITS_TAKEN_UNSEEN(
+            1,
+            "the first who asks for permits takes them, whether there are enough or not",
+            edit("lock/PermitAttempt", "found = (long) taken + permits <= limit;", "found = true;")),
+    MAXIMUM_NOT_WATCHED(
+            1,
+            "who waits for permits does not notice that there are more",
+            edit("lock/PermitAttempt", "max.read(changes, session,", "max.read(null, session,")),
+    DOWNGRADED_TO_NEW_NUMBER(
+            1,
+            "a writer that steps down goes on as a reader with a new number",
+            edit("lock/SingleLease", "private final String readerPath;", "private String readerPath;"),
+            edit(
+                    "lock/SingleLease",
+                    "ZkRequest.createNode(readerPath, queues.ownerBytes(writer.options), ZkRequest.Mode.EPHEMERAL)",
+                    "ZkRequest.createNode(readerPath.substring(0, readerPath.length() - 10), null,"
+                            + " ZkRequest.Mode.EPHEMERAL_SEQUENTIAL)"),
+            edit(
+                    "lock/SingleLease",
+                    "case OK -> granted(",
+                    "case OK -> granted((readerPath = reply.created(0).path()).isEmpty() ? 0 : ")),
+    DOWNGRADED_ONCE(
+            306,
+            "a writer that has stepped down, and asks again, takes that for a failure",
+            edit("lock/SingleLease", "case NODE_EXISTS -> look();", "case NODE_EXISTS -> result.cancel(false);")),
+    VALID_PAST_LIMIT(
+            3,
+            "a lock that was held for as long as it may be is gone before its lease is lost",
+            edit("lock/Hold", "Math.min(home.remainingNanos(), untilLimitNanos())", "home.remainingNanos()"),
+            edit("lock/Hold", "lose(LossReason.MAX_HOLD);", "")),
+    WRITTEN_UNGUARDED(
+            2,
+            "a value is published after a look whether the lease is valid, without the guard",
+            edit("config/Publication", "if (options.guard() != null)", "if (false)")),
+    EVENT_COUNTED(
+            7,
+            "an event is taken for an answer: the second one of a transaction is lost with the connection",
+            edit("session/Link", "long relativeZxid = answeredZxid;", "long relativeZxid = lastZxid;")),
+    CONDITION_ON_NODE(
+            1,
+            "a condition is on the version of the node, which comes again when a key is deleted and made anew",
+            edit("config/KeyHistoryNode", "return counted ? of(path) : null;", "return null;"));
+
+    /** What stands in a file of the client, and what stands there with the mistake. */
+    record Edit(String file, String right, String wrong) {}
+
+    private final int foundAt;
+    private final String what;
+    private final List<Edit> edits;
+
+    /** @param foundAt the first seed that finds it */
+    ClientMutations(int foundAt, String what, Edit... edits) {
+        this.foundAt = foundAt;
+        this.what = what;
+        this.edits = List.of(edits);
+    }
+
+    private static Edit edit(String file, String right, String wrong) {
+        return new Edit("io/latchkey/client/internal/" + file + ".java", right, wrong);
+    }
+
+    int foundAt() {
+        return foundAt;
+    }
+
+    String what() {
+        return what;
+    }
+
+    List<Edit> edits() {
+        return edits;
+    }
+}

@@ -1,0 +1,68 @@
+package io.latchkey.zab.sim;
+
+import io.latchkey.zab.tree.Request;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** What one client's frames show of its locks: rare states, and what it is shown without having been told. */
+final class LockCoverage {
+    private final Simulation sim;
+    private final Set<String> deleted = new HashSet<>(); // that it has asked for
+    private @Nullable Op answer; // that came last
+    private long answeredIn; // turn
+
+    LockCoverage(Simulation sim) {
+        this.sim = sim;
+    }
+
+    /**
+     * Called when the client asks something.
+     *
+     * @param early whether it overtakes those requests that make the next server tell of entries and watches
+     */
+    void onAsked(Op op, long turn, boolean early) {
+        Op cause = turn == answeredIn ? answer : null;
+        op.early = early;
+        if (cause != null) {
+            op.maximumAt = cause.path.equals(PermitMax.PATH) ? cause.zxid : cause.maximumAt;
+        }
+        if (op.request instanceof Request.Acquire r) {
+            sim.rareStates().sawIf(r.retried(), RareState.ACQUIRE_RETRIED);
+        } else if (op.request instanceof Request.TakePermits r) {
+            sim.rareStates().sawIf(r.retried(), RareState.ACQUIRE_RETRIED);
+        } else if (op.request instanceof Request.Delete r) {
+            onDelete(r, cause);
+        } else if (op.request instanceof Request.Multi r && r.ops().get(0) instanceof Request.Delete entry) {
+            sim.locks().permits().onLooked(entry.path(), op.maximumAt);
+        }
+    }
+
+    private void onDelete(Request.Delete delete, @Nullable Op cause) {
+        sim.rareStates().sawIf(!deleted.add(delete.path()), RareState.RELEASE_RETRIED);
+        boolean justPlaced = cause != null
+                && cause.entries.stream().anyMatch(entry -> entry.path().equals(delete.path()));
+        sim.rareStates().sawIf(justPlaced, RareState.GRANT_AFTER_CANCEL);
+    }
+
+    void onAnswer(Op op, long turn, long session) {
+        answer = op;
+        answeredIn = turn;
+        if (op.request instanceof Request.Acquire || op.request instanceof Request.TakePermits) {
+            sim.rareStates().sawIf(op.result.equals(Results.DONE), RareState.ACQUIRE_FOUND);
+        } else if (op.request instanceof Request.Multi multi) {
+            onChanged(multi.ops(), op.result);
+        } else if (op.kind == Op.Kind.READ && op.watch == Op.Watch.NONE && !op.early && op.nodes.get(0) == null) {
+            sim.locks().onMissing(op.path, session);
+        }
+    }
+
+    private void onChanged(List<Request> ops, String result) {
+        if (ops.get(0) instanceof Request.Create create && LockQueues.isShared(create.path())) {
+            sim.rareStates().sawIf(result.startsWith("[failed NODE_EXISTS"), RareState.DOWNGRADE_FOUND);
+        } else if (ops.get(ops.size() - 1) instanceof Request.Create create && PermitHistory.isPermit(create.path())) {
+            sim.rareStates().sawIf(!result.startsWith("[failed"), RareState.PERMITS_WAITED_FOR);
+        }
+    }
+}

@@ -1,0 +1,195 @@
+package io.latchkey.zab.codec;
+
+import io.latchkey.zab.tree.Acl;
+import io.latchkey.zab.tree.Id;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads what {@link BinaryWriter} wrote. Every length and count is held against the bytes that are left before anything of
+ * that size is allocated; what does not fit is a {@link FormatException} that says where.
+ */
+public final class BinaryReader {
+    private final byte[] bytes;
+    private int at;
+    private byte @Nullable [] known;
+
+    public BinaryReader(byte[] bytes) {
+        this(bytes, 0);
+    }
+
+    /** @param from where reading begins, as {@link #at} said before */
+    BinaryReader(byte[] bytes, int from) {
+        this.bytes = bytes;
+        this.at = from;
+    }
+
+    /** These bytes are in memory: if they come, they are given again, and no copy. */
+    void know(byte @Nullable [] some) {
+        known = some;
+    }
+
+    /** Where the next value begins. */
+    int at() {
+        return at;
+    }
+
+    public boolean hasMore() {
+        return at < bytes.length;
+    }
+
+    /** Nothing may follow. */
+    public void end() {
+        if (hasMore()) {
+            throw bad(bytes.length - at + " trailing bytes");
+        }
+    }
+
+    public FormatException bad(String what) {
+        return new FormatException("at byte " + at + " of " + bytes.length + ": " + what);
+    }
+
+    public int u8() {
+        if (at == bytes.length) {
+            throw bad("unexpected end of input");
+        }
+        return bytes[at++] & 0xff;
+    }
+
+    public void version(int expected) {
+        int version = u8();
+        if (version != expected) {
+            throw bad("unsupported format version " + version + ", expected " + expected);
+        }
+    }
+
+    public long fixed64() {
+        long value = 0;
+        for (int i = 0; i < 8; i++) {
+            value = value << 8 | u8();
+        }
+        return value;
+    }
+
+    public long varint() {
+        long value = 0;
+        for (int shift = 0; shift < 64; shift += 7) {
+            int b = u8();
+            value |= (long) (b & 0x7f) << shift;
+            if (b < 0x80) {
+                return value;
+            }
+        }
+        throw bad("varint too long");
+    }
+
+    public long signed() {
+        long value = varint();
+        return (value >>> 1) ^ -(value & 1);
+    }
+
+    public int signedInt() {
+        long value = signed();
+        if (value != (int) value) {
+            throw bad(value + " is out of range for an int");
+        }
+        return (int) value;
+    }
+
+    public boolean bool() {
+        int value = u8();
+        if (value > 1) {
+            throw bad("invalid boolean " + value);
+        }
+        return value == 1;
+    }
+
+    /** The number of things that follow, each of at least one byte. */
+    public int count() {
+        return length(varint());
+    }
+
+    public byte @Nullable [] nullableBytes() {
+        long length = varint();
+        return length == 0 ? null : raw(length(length - 1));
+    }
+
+    /** Skips the bytes that {@link #nullableBytes} would return, and returns their number; -1 for null. */
+    int skipNullableBytes() {
+        long length = varint();
+        if (length == 0) {
+            return -1;
+        }
+        int skipped = length(length - 1);
+        at += skipped;
+        return skipped;
+    }
+
+    public byte[] bytes() {
+        byte[] value = nullableBytes();
+        if (value == null) {
+            throw bad("unexpected null byte array");
+        }
+        return value;
+    }
+
+    public String string() {
+        long head = varint();
+        if ((head & 1) == 0) {
+            return utf8(length(head >>> 1));
+        }
+        int length = length(head >>> 1);
+        length(2L * length);
+        char[] chars = new char[length];
+        for (int i = 0; i < length; i++) {
+            chars[i] = (char) (u8() << 8 | u8());
+        }
+        return new String(chars);
+    }
+
+    private String utf8(int length) {
+        String fast = new String(bytes, at, length, StandardCharsets.UTF_8);
+        if (fast.indexOf('\ufffd') >= 0) {
+            // the replacement character: sent as such, or put there for what is no UTF-8
+            try {
+                StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes, at, length));
+            } catch (CharacterCodingException e) {
+                throw bad("invalid UTF-8");
+            }
+        }
+        at += length;
+        return fast;
+    }
+
+    public List<Acl> acl() {
+        int count = count();
+        List<Acl> acl = new ArrayList<>(Math.min(count, 16));
+        for (int i = 0; i < count; i++) {
+            int perms = signedInt();
+            String scheme = string();
+            acl.add(new Acl(perms, new Id(scheme, string())));
+        }
+        return acl.equals(Acl.OPEN) ? Acl.OPEN : List.copyOf(acl);
+    }
+
+    private byte[] raw(int length) {
+        byte[] same = known;
+        byte[] value = same != null && Arrays.equals(same, 0, same.length, bytes, at, at + length)
+                ? same
+                : Arrays.copyOfRange(bytes, at, at + length);
+        at += length;
+        return value;
+    }
+
+    private int length(long length) {
+        if (length < 0 || length > bytes.length - at) {
+            throw bad("length " + length + " exceeds the remaining input");
+        }
+        return (int) length;
+    }
+}

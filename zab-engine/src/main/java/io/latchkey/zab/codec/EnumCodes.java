@@ -1,0 +1,46 @@
+package io.latchkey.zab.codec;
+
+import io.latchkey.protocol.ErrorCode;
+import io.latchkey.zab.tree.CreateMode;
+import io.latchkey.zab.tree.NodeKind;
+
+/** The numbers of enum values in stored data. They never change, even if the order of the values does. */
+final class EnumCodes {
+    private static final NodeKind[] KINDS = NodeKind.values();
+    private static final CreateMode[] MODES = CreateMode.values();
+
+    private EnumCodes() {}
+
+    static void write(BinaryWriter out, ErrorCode code) {
+        out.signed(code.code());
+    }
+
+    static ErrorCode read(BinaryReader in) {
+        int number = in.signedInt();
+        ErrorCode code = ErrorCode.of(number);
+        if (code.code() != number) {
+            throw in.bad("unknown error code " + number);
+        }
+        return code;
+    }
+
+    static NodeKind kind(BinaryReader in) {
+        int number = in.u8();
+        for (NodeKind kind : KINDS) {
+            if (kind.code() == number) {
+                return kind;
+            }
+        }
+        throw in.bad("unknown znode kind " + number);
+    }
+
+    static CreateMode mode(BinaryReader in) {
+        int number = in.u8();
+        for (CreateMode mode : MODES) {
+            if (mode.flags() == number) {
+                return mode;
+            }
+        }
+        throw in.bad("unknown create mode " + number);
+    }
+}

@@ -1,0 +1,283 @@
+package io.latchkey.zab.codec;
+
+import io.latchkey.zab.tree.Acl;
+import io.latchkey.zab.tree.DataTree;
+import io.latchkey.zab.tree.NodeKind;
+import io.latchkey.zab.tree.Session;
+import io.latchkey.zab.tree.StoredNode;
+import io.latchkey.zab.tree.StoredNodes;
+import io.latchkey.zab.tree.TreeDigest;
+import io.latchkey.zab.tree.TreeLoader;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Puts one tree together from its chunks. It keeps the chunks, and makes a leaf only when somebody asks for it. */
+public final class TreeAssembler {
+    private static final int PASSWORD_BYTES = 16;
+
+    private final NodeInput node = new NodeInput();
+    private @Nullable TreeLoader loader;
+    private long digest;
+    private long sessionsLeft;
+
+    /**
+     * @param chunk the next one, see {@link ChunkReader}; not to be changed any more
+     * @throws FormatException if it does not go on where the last one ended, or what is in it has no such form
+     */
+    public void add(byte[] chunk) {
+        BinaryReader in = new BinaryReader(chunk);
+        TreeLoader target = loader == null ? begin(in) : loader;
+        try {
+            while (in.hasMore()) {
+                if (sessionsLeft != 0) {
+                    sessionsLeft--;
+                    target.session(session(in));
+                    continue;
+                }
+                node.read(chunk, in);
+                if (node.childCount() == 0 && !node.bringsAcl()) {
+                    target.leaf(node);
+                } else {
+                    target.node(node.name(), node);
+                }
+            }
+        } catch (IllegalArgumentException e) {
+            throw noTree(e);
+        }
+    }
+
+    private TreeLoader begin(BinaryReader in) {
+        TreeLoader begun = new TreeLoader(in.fixed64(), new Again(node.again()));
+        digest = in.fixed64();
+        sessionsLeft = in.varint();
+        loader = begun;
+        return begun;
+    }
+
+    private static Session session(BinaryReader in) {
+        long id = in.fixed64();
+        byte[] password = in.bytes();
+        if (password.length != PASSWORD_BYTES) {
+            throw in.bad("invalid session password length " + password.length);
+        }
+        return new Session(id, password, in.signedInt(), in.signed());
+    }
+
+    /** @throws FormatException if something is missing, or the digest is not the one of the tree that was written */
+    public DataTree finish() {
+        if (loader == null) {
+            throw new FormatException("the tree has no header");
+        }
+        try {
+            return loader.finish(digest);
+        } catch (IllegalArgumentException e) {
+            throw noTree(e);
+        }
+    }
+
+    private static FormatException noTree(IllegalArgumentException e) {
+        return new FormatException("invalid tree: " + e.getMessage());
+    }
+
+    /** @param like reads what has been read once before; keeps no chunk */
+    private record Again(NodeInput like) implements StoredNodes {
+        @Override
+        public void read(List<byte[]> chunks, int offset, int count, Consumer<StoredNode> each) {
+            NodeInput node = like.again();
+            int next = 0;
+            BinaryReader in = new BinaryReader(chunks.get(next), offset);
+            for (int i = 0; i < count; i++) {
+                if (!in.hasMore()) {
+                    in = new BinaryReader(chunks.get(++next));
+                }
+                node.read(chunks.get(next), in);
+                each.accept(node);
+            }
+        }
+    }
+
+    /**
+     * Reads nodes as {@link TreeFormat.TreeWriter} writes them, one after the other. It makes no objects except their
+     * names.
+     */
+    private static final class NodeInput implements StoredNode {
+        /**
+         * All ACLs that were read so far, in their order. A node with a new ACL brings it along; later nodes refer to
+         * it.
+         */
+        private final List<List<Acl>> acls;
+
+        private byte[] chunk = {};
+        private int offset;
+        private String name = "";
+        private int dataEnd;
+        private int dataLength;
+        private List<Acl> acl = Acl.OPEN;
+        private boolean bringsAcl;
+        private NodeKind kind = NodeKind.PERSISTENT;
+        private long createCount;
+        private long owner;
+        private long czxid;
+        private long mzxid;
+        private long pzxid;
+        private long ctime;
+        private long mtime;
+        private int version;
+        private int aversion;
+        private int childCount;
+
+        NodeInput() {
+            this(new ArrayList<>());
+        }
+
+        private NodeInput(List<List<Acl>> acls) {
+            this.acls = acls;
+        }
+
+        /** One that reads what this one has read before. */
+        NodeInput again() {
+            return new NodeInput(acls);
+        }
+
+        /**
+         * Goes on to the next node.
+         *
+         * @param in of that chunk
+         * @throws FormatException if there is none, or none of this form
+         */
+        void read(byte[] from, BinaryReader in) {
+            chunk = from;
+            offset = in.at();
+            name = in.string();
+            dataLength = in.skipNullableBytes();
+            dataEnd = in.at();
+            readAcl(in);
+            kind = EnumCodes.kind(in);
+            createCount = in.varint();
+            owner = in.fixed64();
+            czxid = in.signed();
+            mzxid = in.signed();
+            pzxid = in.signed();
+            ctime = in.signed();
+            mtime = in.signed();
+            version = in.signedInt();
+            aversion = in.signedInt();
+            long children = in.varint();
+            if (children < 0 || children > Integer.MAX_VALUE) {
+                throw in.bad("invalid child count " + children);
+            }
+            childCount = (int) children;
+        }
+
+        private void readAcl(BinaryReader in) {
+            long number = in.varint();
+            bringsAcl = number == acls.size();
+            if (bringsAcl) {
+                acls.add(in.acl());
+            } else if (number < 0 || number > acls.size()) {
+                throw in.bad("reference to undefined ACL " + number);
+            }
+            acl = acls.get((int) number);
+        }
+
+        /** Whether it can't be read {@link #again}, since others refer to its ACL. */
+        boolean bringsAcl() {
+            return bringsAcl;
+        }
+
+        @Override
+        public String name() {
+            return name;
+        }
+
+        @Override
+        public byte[] chunk() {
+            return chunk;
+        }
+
+        @Override
+        public int offset() {
+            return offset;
+        }
+
+        @Override
+        public byte @Nullable [] data() {
+            return dataLength < 0 ? null : Arrays.copyOfRange(chunk, dataEnd - dataLength, dataEnd);
+        }
+
+        @Override
+        public int dataLength() {
+            return Math.max(0, dataLength);
+        }
+
+        @Override
+        public long contentHash() {
+            return dataLength < 0
+                    ? TreeDigest.content(acl)
+                    : TreeDigest.content(chunk, dataEnd - dataLength, dataLength, acl);
+        }
+
+        @Override
+        public List<Acl> acl() {
+            return acl;
+        }
+
+        @Override
+        public NodeKind kind() {
+            return kind;
+        }
+
+        @Override
+        public long createCount() {
+            return createCount;
+        }
+
+        @Override
+        public int version() {
+            return version;
+        }
+
+        @Override
+        public int aversion() {
+            return aversion;
+        }
+
+        @Override
+        public long owner() {
+            return owner;
+        }
+
+        @Override
+        public long czxid() {
+            return czxid;
+        }
+
+        @Override
+        public long mzxid() {
+            return mzxid;
+        }
+
+        @Override
+        public long pzxid() {
+            return pzxid;
+        }
+
+        @Override
+        public long ctime() {
+            return ctime;
+        }
+
+        @Override
+        public long mtime() {
+            return mtime;
+        }
+
+        @Override
+        public int childCount() {
+            return childCount;
+        }
+    }
+}

@@ -1,0 +1,58 @@
+package io.latchkey.zab.platform;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.nio.file.attribute.AclEntry;
+import java.nio.file.attribute.AclEntryFlag;
+import java.nio.file.attribute.AclEntryPermission;
+import java.nio.file.attribute.AclEntryType;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.nio.file.attribute.UserPrincipal;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+
+/** Who may use a new file or folder. It has its rights from the beginning, before there is anything in it. */
+public final class FilePermissions {
+    private FilePermissions() {}
+
+    /**
+     * What to make it with. Where there are access control lists instead of permissions, it is for this user alone.
+     *
+     * @param permissions like {@code rw-------}
+     */
+    public static FileAttribute<?>[] of(Path file, String permissions) throws IOException {
+        Set<String> views = file.getFileSystem().supportedFileAttributeViews();
+        if (views.contains("posix")) {
+            return new FileAttribute<?>[] {
+                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(permissions))
+            };
+        }
+        return views.contains("acl")
+                ? new FileAttribute<?>[] {new AccessList(forThisUser(file))}
+                : new FileAttribute<?>[0];
+    }
+
+    private static List<AclEntry> forThisUser(Path file) throws IOException {
+        String name = ProcessHandle.current()
+                .info()
+                .user()
+                .orElseThrow(() -> new IOException("cannot determine the owner of this process"));
+        UserPrincipal user =
+                file.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName(name);
+        return List.of(AclEntry.newBuilder()
+                .setType(AclEntryType.ALLOW)
+                .setPrincipal(user)
+                .setPermissions(EnumSet.allOf(AclEntryPermission.class))
+                .setFlags(AclEntryFlag.DIRECTORY_INHERIT, AclEntryFlag.FILE_INHERIT)
+                .build());
+    }
+
+    private record AccessList(List<AclEntry> value) implements FileAttribute<List<AclEntry>> {
+        @Override
+        public String name() {
+            return "acl:acl";
+        }
+    }
+}

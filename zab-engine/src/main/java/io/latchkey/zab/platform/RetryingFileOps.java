@@ -1,0 +1,68 @@
+package io.latchkey.zab.platform;
+
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * Renames and deletes files that others may be reading, as virus scanners and backups do. Where that keeps a file in
+ * its place, it is tried again for some seconds.
+ */
+public final class RetryingFileOps {
+    private static final int TRIES = 60;
+    private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+
+    private RetryingFileOps() {}
+
+    /** What may fail while somebody has the file. */
+    interface Step {
+        void run() throws IOException;
+    }
+
+    /** Renames a file or folder at once. A file that had the new name is gone. */
+    public static void move(Path from, Path to) throws IOException {
+        repeat(
+                Platform.of(from),
+                from,
+                () -> Files.move(from, to, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING));
+    }
+
+    /** Deletes a file, or an empty folder, if it is there. */
+    public static void delete(Path path) throws IOException {
+        repeat(Platform.of(path), path, () -> Files.deleteIfExists(path));
+    }
+
+    static void repeat(Platform platform, Path path, Step step) throws IOException {
+        for (int left = platform.keepsOpenFiles() ? TRIES : 1; ; left--) {
+            try {
+                step.run();
+                return;
+            } catch (FileSystemException e) {
+                boolean busy = e instanceof AccessDeniedException || e.getClass() == FileSystemException.class;
+                if (!busy || !platform.keepsOpenFiles()) {
+                    throw e;
+                } else if (left == 1) {
+                    throw inUse(path, e);
+                }
+                LockSupport.parkNanos(PAUSE_NANOS);
+            }
+        }
+    }
+
+    private static FileSystemException inUse(Path path, FileSystemException last) {
+        String reason =
+                last.getReason() == null ? "access denied" : last.getReason().strip();
+        FileSystemException told = new FileSystemException(
+                path.toString(),
+                last.getOtherFile(),
+                reason
+                        + "; close the program that has it open, or exclude this directory from virus scanners and backups");
+        told.initCause(last);
+        return told;
+    }
+}

@@ -1,0 +1,118 @@
+package io.latchkey.zab.runtime.engine;
+
+import io.latchkey.zab.runtime.ZabServer.Batch;
+import io.latchkey.zab.runtime.ZabServer.Committed;
+import io.latchkey.zab.runtime.ZabServer.ReplyTo;
+import io.latchkey.zab.runtime.ZabServer.ServerState;
+import io.latchkey.zab.runtime.ZabServer.Subscriber;
+import io.latchkey.zab.tree.DataTree;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Tells the subscribers what was committed and what this server is. Engine's turn, but for {@link #remove}. */
+final class BatchPublisher {
+    private static final Logger log = LoggerFactory.getLogger(BatchPublisher.class);
+
+    /** Each transaction holds the tree as it was after it, so a batch must not grow without end. */
+    private static final int BATCH_MAX = 1_000;
+
+    private static final long BATCH_BYTES_MAX = 1 << 20;
+
+    private final List<Subscriber> subscribers = new CopyOnWriteArrayList<>();
+    private final List<Committed> committed = new ArrayList<>();
+    private long bytes;
+    private final List<ReplyTo> synced = new ArrayList<>();
+    private volatile DataTree tree;
+    private ServerState state;
+    private boolean changed;
+
+    BatchPublisher(DataTree tree, ServerState state) {
+        this.tree = tree;
+        this.state = state;
+    }
+
+    /** Tells the new subscriber the present state, and everything that follows. */
+    void add(Subscriber subscriber) {
+        flush(); // the others are told first, so that nothing is told to the newcomer twice
+        subscribers.add(subscriber);
+        tell(subscriber, new Batch(tree, List.of(), state));
+    }
+
+    /** Any thread; a batch that is on its way may still arrive. */
+    void remove(Subscriber subscriber) {
+        subscribers.remove(subscriber);
+    }
+
+    /** Whether any subscriber waits for commits. */
+    boolean isAwaited() {
+        for (Subscriber subscriber : subscribers) {
+            if (subscriber.isAwaited()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    ServerState state() {
+        return state;
+    }
+
+    /** Any thread. */
+    DataTree tree() {
+        return tree;
+    }
+
+    void committed(Committed one, int txnBytes) {
+        committed.add(one);
+        bytes += txnBytes;
+        tree = one.tree();
+        if (committed.size() >= BATCH_MAX || bytes >= BATCH_BYTES_MAX) {
+            flush();
+        }
+    }
+
+    void synced(ReplyTo one) {
+        synced.add(one);
+    }
+
+    void restored(DataTree newTree) {
+        tree = newTree;
+        changed = true;
+    }
+
+    /** Published at once, after what was committed before: no state is skipped. */
+    void stateChanged(ServerState newState) {
+        flush();
+        if (!newState.equals(state)) {
+            state = newState;
+            changed = true;
+            flush();
+        }
+    }
+
+    /** Publishes what has come since the last batch, if anything has. */
+    void flush() {
+        if (committed.isEmpty() && synced.isEmpty() && !changed) {
+            return;
+        }
+        Batch batch = new Batch(tree, List.copyOf(committed), bytes, List.copyOf(synced), state);
+        committed.clear();
+        bytes = 0;
+        synced.clear();
+        changed = false;
+        for (Subscriber subscriber : subscribers) {
+            tell(subscriber, batch);
+        }
+    }
+
+    private static void tell(Subscriber subscriber, Batch batch) {
+        try {
+            subscriber.onBatch(batch);
+        } catch (RuntimeException e) {
+            log.error("a subscriber failed to process a batch; it will still receive the next one", e);
+        }
+    }
+}

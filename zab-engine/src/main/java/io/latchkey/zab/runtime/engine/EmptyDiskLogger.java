@@ -1,0 +1,35 @@
+package io.latchkey.zab.runtime.engine;
+
+import io.latchkey.zab.core.Zab;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Logs which servers a server with an empty disk waits for, whenever these are others. Engine's turn. */
+final class EmptyDiskLogger {
+    private static final Logger log = LoggerFactory.getLogger(EmptyDiskLogger.class);
+    private static final int PATIENCE_MS = 5_000;
+
+    private final int patienceTicks;
+    private int ticks;
+    private List<Integer> told = List.of();
+
+    EmptyDiskLogger(int tickMs) {
+        patienceTicks = Math.max(1, PATIENCE_MS / tickMs);
+    }
+
+    void onTick(Zab zab) {
+        if (++ticks % patienceTicks != 0) {
+            return;
+        }
+        List<Integer> awaited = zab.awaitedVoters();
+        if (!awaited.isEmpty() && !awaited.equals(told)) {
+            log.info(
+                    "the data directory is empty. A new cluster starts once all its servers are running, and {} not"
+                            + " reachable yet. An existing cluster admits this server automatically. If the other servers were"
+                            + " restored or imported, stop them all and give this server the same data",
+                    awaited.size() == 1 ? "server " + awaited.get(0) + " is" : "servers " + awaited + " are");
+        }
+        told = awaited;
+    }
+}

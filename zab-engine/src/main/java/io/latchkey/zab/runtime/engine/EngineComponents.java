@@ -1,0 +1,31 @@
+package io.latchkey.zab.runtime.engine;
+
+import io.latchkey.zab.core.Zab;
+import io.latchkey.zab.runtime.EngineConfig;
+import io.latchkey.zab.runtime.EngineStatus.PastDivergences;
+import io.latchkey.zab.runtime.PeerTransport;
+import io.latchkey.zab.runtime.dispatch.Inbox;
+import io.latchkey.zab.runtime.leader.Primary;
+import io.latchkey.zab.runtime.log.LogWriter;
+import io.latchkey.zab.runtime.peers.SnapshotDownloads;
+import io.latchkey.zab.runtime.snapshots.SnapshotManager;
+import java.util.function.LongSupplier;
+
+/**
+ * What the engine works with, made when the server starts.
+ *
+ * @param gotBack transactions that the journal had lost, and other servers gave back
+ */
+record EngineComponents(
+        EngineConfig config,
+        Zab zab,
+        Inbox inbox,
+        LogWriter log,
+        PeerTransport peers,
+        PendingSubmissions openSubmissions,
+        Primary primary,
+        SnapshotManager snapshots,
+        PastDivergences past,
+        SnapshotDownloads downloads,
+        LongSupplier nanoClock,
+        long gotBack) {}

@@ -1,0 +1,79 @@
+package io.latchkey.zab.runtime.engine;
+
+import io.latchkey.zab.runtime.EngineStatus.DurationCounts;
+import io.latchkey.zab.runtime.EngineStatus.EngineWork;
+import io.latchkey.zab.runtime.ZabServer.ServerState;
+import java.util.ArrayDeque;
+import java.util.function.LongSupplier;
+
+/**
+ * Counts what the engine does, and how long proposals take. The clock is read once in a turn, so that this costs nearly
+ * nothing. Engine's turn.
+ */
+final class EngineMetrics {
+    private static final int OPEN_MAX = 100_000;
+
+    private record Open(long zxid, long sinceNanos) {}
+
+    private final LongSupplier nanoClock;
+    private final DurationCounts syncs;
+    private final PendingSubmissions submissions;
+    private final DurationCounts commits = new DurationCounts();
+    private final ArrayDeque<Open> open = new ArrayDeque<>();
+    private boolean clockRead;
+    private long nowNanos;
+    private long applied;
+    private long leaders;
+    private final long gotBack;
+
+    EngineMetrics(EngineComponents parts) {
+        nanoClock = parts.nanoClock();
+        syncs = parts.log().syncs();
+        submissions = parts.openSubmissions();
+        gotBack = parts.gotBack();
+    }
+
+    void turnBegins() {
+        clockRead = false;
+    }
+
+    private long now() {
+        if (!clockRead) {
+            nowNanos = nanoClock.getAsLong();
+            clockRead = true;
+        }
+        return nowNanos;
+    }
+
+    void appended(long zxid) {
+        if (open.size() < OPEN_MAX) {
+            open.add(new Open(zxid, now()));
+        }
+    }
+
+    void applied(long zxid) {
+        applied++;
+        Open first = open.peek();
+        while (first != null && first.zxid() <= zxid) {
+            open.remove();
+            if (first.zxid() == zxid) {
+                commits.record(now() - first.sinceNanos());
+            }
+            first = open.peek();
+        }
+    }
+
+    /** The state of the server has changed, so proposals that are under way may be lost. */
+    void stateChanged(ServerState was, ServerState now) {
+        boolean found = now.inBroadcast() && !(was.inBroadcast() && was.epoch() == now.epoch());
+        if (found) {
+            leaders++;
+        } else if (!now.inBroadcast()) {
+            open.clear();
+        }
+    }
+
+    EngineWork work() {
+        return new EngineWork(syncs, commits, applied, submissions.lost(), leaders, gotBack);
+    }
+}

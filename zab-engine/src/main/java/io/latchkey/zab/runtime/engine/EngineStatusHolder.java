@@ -1,0 +1,136 @@
+package io.latchkey.zab.runtime.engine;
+
+import io.latchkey.zab.core.Zab;
+import io.latchkey.zab.core.ZabStatus;
+import io.latchkey.zab.core.ZabStatus.LearnerStatus;
+import io.latchkey.zab.runtime.EngineStatus;
+import io.latchkey.zab.runtime.EngineStatus.DiskStatus;
+import io.latchkey.zab.runtime.EngineStatus.PastDivergences;
+import io.latchkey.zab.runtime.ZabServer.ServerState;
+import io.latchkey.zab.runtime.dispatch.Inbox;
+import io.latchkey.zab.runtime.leader.Primary;
+import io.latchkey.zab.runtime.log.LogWriter;
+import io.latchkey.zab.runtime.snapshots.SnapshotManager;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The figures of this server, for any thread to read. The engine renews them with each tick. */
+final class EngineStatusHolder {
+    private final Zab zab;
+    private final Inbox inbox;
+    private final LogWriter log;
+    private final Primary primary;
+    private final SnapshotManager snapshots;
+    private final PastDivergences past;
+    private final EngineMetrics work;
+    private final int tickMs;
+    private final LearnerLags lags = new LearnerLags();
+    private final HungDiskNotice hungDiskNotice = new HungDiskNotice();
+    private volatile EngineStatus status;
+
+    EngineStatusHolder(EngineComponents parts, EngineMetrics work, ServerState state) {
+        this.work = work;
+        zab = parts.zab();
+        inbox = parts.inbox();
+        log = parts.log();
+        primary = parts.primary();
+        snapshots = parts.snapshots();
+        past = parts.past();
+        tickMs = parts.config().tickMs();
+        status = figures(state, zab.status());
+    }
+
+    /** Any thread. */
+    EngineStatus status() {
+        return status;
+    }
+
+    /** Engine's turn. */
+    void update(ServerState state) {
+        status = figures(state, zab.status());
+    }
+
+    /** A tick has passed. Engine's turn. */
+    void onTick(ServerState state) {
+        ZabStatus core = zab.status();
+        lags.onTick(core);
+        status = figures(state, core);
+        hungDiskNotice.onTick(status.disk());
+    }
+
+    private EngineStatus figures(ServerState state, ZabStatus core) {
+        List<EngineStatus.LearnerStatus> learners = core.learners().stream()
+                .map(l -> new EngineStatus.LearnerStatus(
+                        l.id(), l.linked(), l.upToDate(), l.ackedZxid(), tickMs * lags.of(l, core.committedZxid())))
+                .toList();
+        return new EngineStatus(
+                state,
+                core.lastZxid(),
+                core.committedZxid(),
+                inbox.pending(),
+                log.journalBytes(),
+                snapshots.lastZxid(),
+                learners,
+                log.disk().writing((long) tickMs * core.diskQuietTicks(), zab.diskHangs()),
+                past,
+                log.syncNanos(),
+                primary.proposalBytes(),
+                work.work(),
+                null,
+                snapshots.trouble());
+    }
+
+    /** Logs when the disk hangs, and when it goes on. Engine's turn. */
+    private static final class HungDiskNotice {
+        private static final Logger log = LoggerFactory.getLogger(EngineStatusHolder.class);
+
+        private DiskStatus before = DiskStatus.UNKNOWN;
+
+        void onTick(DiskStatus now) {
+            if (now.hangs() && !before.hangs()) {
+                log.warn(
+                        "disk stalled: a journal write has been in progress for {} ms. Writes continue while a quorum has"
+                                + " working disks; if this server is the leader, another takes over. Check the volumes of data.dir and"
+                                + " data.logDir; this server resumes automatically",
+                        now.writingMs());
+            } else if (before.hangs() && !now.hangs()) {
+                log.info("the disk has recovered; the journal write took {} s", before.writingMs() / 1_000);
+            }
+            before = now;
+        }
+    }
+
+    /**
+     * Knows for how long each learner has lacked what is committed. Under load every server always lacks the last few
+     * transactions, so what counts is when it last had all that had been committed a moment before. Engine's turn.
+     */
+    private static final class LearnerLags {
+        private final Map<Integer, Mark> marks = new HashMap<>();
+        private long ticks;
+
+        /** At that tick, everything up to this zxid was committed. */
+        private record Mark(long zxid, long tick) {}
+
+        void onTick(ZabStatus leader) {
+            ticks++;
+            if (leader.learners().isEmpty()) {
+                marks.clear();
+            }
+            for (LearnerStatus l : leader.learners()) {
+                Mark mark = marks.get(l.id());
+                if (mark == null || l.ackedZxid() >= mark.zxid()) {
+                    marks.put(l.id(), new Mark(leader.committedZxid(), ticks));
+                }
+            }
+        }
+
+        /** In ticks; 0 if it has everything. */
+        long of(LearnerStatus l, long committed) {
+            Mark mark = marks.get(l.id());
+            return mark == null || l.ackedZxid() >= committed ? 0 : ticks - mark.tick();
+        }
+    }
+}

@@ -1,0 +1,30 @@
+package io.latchkey.zab.runtime.leader;
+
+import io.latchkey.zab.runtime.EngineStatus.DiskStatus;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Hands leadership over when the leader's disk is nearly full. Every write goes through the leader's disk, so clients
+ * of the other servers can then go on writing. It does so once each time the disk fills up: if all disks are full,
+ * leadership must not go round and round. Engine's turn.
+ */
+public final class LowDiskLeadershipTransfer {
+    private static final Logger log = LoggerFactory.getLogger(LowDiskLeadershipTransfer.class);
+
+    private final Primary primary;
+    private boolean asked;
+
+    public LowDiskLeadershipTransfer(Primary primary) {
+        this.primary = primary;
+    }
+
+    public void onTick(DiskStatus disk) {
+        if (!disk.low()) {
+            asked = false;
+        } else if (!asked && primary.handOver()) {
+            asked = true;
+            log.warn("transferring leadership because this server's disk is nearly full");
+        }
+    }
+}

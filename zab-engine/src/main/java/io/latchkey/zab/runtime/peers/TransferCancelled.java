@@ -1,8 +1,0 @@
-package io.latchkey.zab.runtime.peers;
-
-import java.io.IOException;
-
-/** A snapshot on its way is wanted no more. */
-final class TransferCancelled extends IOException {
-    private static final long serialVersionUID = 1;
-}

@@ -1,0 +1,20 @@
+package io.latchkey.zab.storage;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+
+/** Writes zeros, so that a full disk is an error here and not a signal later, in a mapping. */
+final class ZeroFiller {
+    private static final int PIECE_BYTES = 64 << 10;
+
+    private final ByteBuffer piece = ByteBuffer.allocateDirect(PIECE_BYTES);
+
+    /** Writes zeros from {@code start} to {@code end}. */
+    void fill(FileChannel file, long start, long end) throws IOException {
+        for (long at = start; at < end; ) {
+            piece.clear().limit((int) Math.min(PIECE_BYTES, end - at));
+            at += file.write(piece, at);
+        }
+    }
+}

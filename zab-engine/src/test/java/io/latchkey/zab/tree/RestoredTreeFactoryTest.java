@@ -1,0 +1,64 @@
+package io.latchkey.zab.tree;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.latchkey.zab.core.Zxid;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** With what a new ensemble begins that gets the tree of an old one. */
+class RestoredTreeFactoryTest {
+    private static final long FAR = Zxid.of(1_000, 1);
+
+    private final Leader leader = new Leader();
+
+    private static DataTree restored(DataTree old, String... without) {
+        return new RestoredTreeFactory(List.of()).of(old, FAR, List.of(without));
+    }
+
+    @Test
+    void sessions_and_members_have_gone_and_the_rest_is_as_it_was() {
+        leader.open(8).open(9);
+        leader.in(8).create("/app", CreateMode.PERSISTENT);
+        leader.in(8).create("/app/me", CreateMode.EPHEMERAL);
+        leader.in(9).create("/locks/lock-", CreateMode.EPHEMERAL_SEQUENTIAL);
+        leader.submit(Submission.ofServer(
+                new Request.Create(Request.StoreMembers.PATH, new byte[] {1}, Acl.OPEN, CreateMode.PERSISTENT)));
+        leader.submit(Submission.ofServer(
+                new Request.SetData(Request.StoreMembers.ZOOKEEPER_PATH, new byte[] {2}, Request.ANY_VERSION)));
+        DataTree old = leader.tree();
+        assertThat(old.node(Request.StoreMembers.PATH)).isNotNull();
+
+        DataTree tree = restored(old);
+
+        assertThat(tree.sessions()).isEmpty();
+        assertThat(tree.ephemeralCount()).isZero();
+        assertThat(tree.queue("/locks").names()).isEmpty();
+        assertThat(tree.node(Request.StoreMembers.PATH)).isNull();
+        assertThat(tree.node(Request.StoreMembers.ZOOKEEPER_PATH).dataLength()).isZero();
+        assertThat(tree.node("/app").stat().czxid())
+                .isEqualTo(old.node("/app").stat().czxid());
+        assertThat(Zxid.epoch(tree.zxid())).isEqualTo(Zxid.epoch(FAR));
+        assertThat(restored(old).digest()).as("on another server").isEqualTo(tree.digest());
+    }
+
+    @Test
+    void a_tree_without_anything_to_end_gets_a_zxid_of_the_new_epoch_too() {
+        assertThat(restored(DataTree.empty()).zxid()).isEqualTo(FAR);
+    }
+
+    @Test
+    void what_is_unwanted_goes_with_all_below_it() {
+        leader.open(8);
+        leader.in(8).create("/secret", CreateMode.PERSISTENT);
+        leader.in(8).create("/secret/a", CreateMode.PERSISTENT);
+        leader.in(8).create("/secret/a/b", CreateMode.PERSISTENT);
+
+        DataTree tree = restored(leader.tree(), "/secret", "/never-was");
+
+        assertThat(tree.node("/secret")).isNull();
+        assertThat(tree.nodeCount())
+                .as("with the node of the beginning")
+                .isEqualTo(DataTree.empty().nodeCount() + 1);
+    }
+}
