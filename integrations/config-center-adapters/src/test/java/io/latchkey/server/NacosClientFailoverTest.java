@@ -53,6 +53,9 @@ class NacosClientFailoverTest {
                         throw new CompletionException(e);
                     }
                 });
+                assertThat(client.next())
+                        .as("makes the client subscribe again on the next server")
+                        .isEqualTo("ConfigChangeNotifyRequest");
                 assertThat(client.next()).isEqualTo("ConnectResetRequest");
                 assertThat(answered(client)).isFalse();
                 client.close();

@@ -265,10 +265,21 @@ final class NacosGrpcConnection {
 
     /** Asks the client to go to another server. Until then it can read here, and is told of changes. */
     void sendAway() {
-        if (!gone) {
-            sentAway = true;
-            send("ConnectResetRequest", new JsonObject());
+        if (gone || sentAway) {
+            return;
         }
+        sentAway = true;
+        // The Nacos client marks the keys of a successful listen request as subscribed only after it has fetched
+        // the changed ones. If it has switched servers by then, it never subscribes to the others on the new
+        // server. A change notification for a key prevents that.
+        namespaces
+                .values()
+                .forEach(followed -> followed.byName.forEach((name, listened) -> {
+                    if (!followed.told.contains(name)) {
+                        push(listened.key(), followed);
+                    }
+                }));
+        send("ConnectResetRequest", new JsonObject());
     }
 
     /** Ends the stream, at which the client goes to another server. */

@@ -253,6 +253,9 @@ final class NacosGrpcServer {
         if (message.body().getValue("abilityTable") instanceof JsonObject) {
             client.confirmSetup();
         }
+        if (closing) {
+            client.sendAway();
+        }
         call.endHandler(ended -> client.end());
         call.errorHandler(broken -> client.left());
         connection.closeHandler(closed -> {
