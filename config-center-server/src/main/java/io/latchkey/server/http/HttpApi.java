@@ -18,6 +18,7 @@ import io.latchkey.server.http.support.HttpReadTracker;
 import io.latchkey.server.http.support.ProblemException;
 import io.latchkey.server.peer.PeerAddress;
 import io.latchkey.server.replica.LocalTreeView;
+import io.latchkey.server.security.account.AccessWriter;
 import io.latchkey.server.security.authn.PasswordChecker;
 import io.latchkey.server.security.authz.AccessStore;
 import io.latchkey.server.security.tls.TlsDetectionHandler;
@@ -243,7 +244,13 @@ public final class HttpApi {
             attached.addObserver(events);
             hub = events;
             HttpLoopContext loop = new HttpLoopContext(
-                    config, shared.dependencies(), attached, reads, shared.keys(), new AccessStore());
+                    config,
+                    shared.dependencies(),
+                    attached,
+                    reads,
+                    shared.keys(),
+                    new AccessStore(),
+                    new AccessWriter(attached));
             CompatAdapter others = shared.otherClients().on(vertx, loop, shared.nacosPort());
             otherClients = others;
             HttpServerOptions options = new HttpServerOptions()

@@ -221,6 +221,11 @@ public final class LocalTreeView implements Subscriber {
         return back.future();
     }
 
+    /** Runs a task in a later turn of this view's event loop. */
+    public void runLater(Runnable task) {
+        loop.runOnContext(ignored -> task.run());
+    }
+
     public void addObserver(LoopObserver observer) {
         observers.add(observer);
     }

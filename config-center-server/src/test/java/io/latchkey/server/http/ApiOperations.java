@@ -8,6 +8,7 @@ import io.latchkey.server.http.support.Endpoint;
 import io.latchkey.server.http.support.HttpLoopContext;
 import io.latchkey.server.http.support.HttpReadTracker;
 import io.latchkey.server.replica.LocalTreeView;
+import io.latchkey.server.security.account.AccessWriter;
 import io.latchkey.server.security.authz.AccessStore;
 import io.vertx.core.buffer.Buffer;
 import java.util.List;
@@ -26,7 +27,13 @@ final class ApiOperations {
             HttpReadTracker reads = new HttpReadTracker(view, new AtomicLong());
             SubscriptionDispatcher hub = new SubscriptionDispatcher(part.vertx(), new KeyChangeIndex(), view, reads);
             HttpLoopContext loop = new HttpLoopContext(
-                    StandaloneHttpServer.USUAL, part.parts, view, reads, new KeyIndex(), new AccessStore());
+                    StandaloneHttpServer.USUAL,
+                    part.parts,
+                    view,
+                    reads,
+                    new KeyIndex(),
+                    new AccessStore(),
+                    new AccessWriter(view));
             return ApiRouter.endpoints(loop, new EventRoutes(hub), Buffer.buffer());
         }
     }

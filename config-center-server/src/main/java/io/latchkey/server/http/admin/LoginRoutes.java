@@ -16,7 +16,6 @@ import io.latchkey.server.http.support.ProblemException;
 import io.latchkey.server.http.support.RequestBodyType;
 import io.latchkey.server.http.support.RequiredPermission;
 import io.latchkey.server.security.account.AccessChangeException;
-import io.latchkey.server.security.account.AccessWriter;
 import io.latchkey.server.security.authn.SaslDigest;
 import io.latchkey.server.security.authz.Authentication;
 import io.latchkey.server.security.authz.Identity;
@@ -86,7 +85,7 @@ public final class LoginRoutes {
         String secret = TokenFormat.secret(loop.passwords().random());
         request.answer(credentials
                 .password(name, password, address)
-                .compose(proof -> new AccessWriter(loop.view())
+                .compose(proof -> loop.accessWriter()
                         .perform(request.visitor().provenance().by(name), change -> {
                             change.require(proof);
                             User user = change.rights().user(name);
@@ -118,7 +117,7 @@ public final class LoginRoutes {
             return;
         }
         loop.serving();
-        request.answer(new AccessWriter(loop.view())
+        request.answer(loop.accessWriter()
                 .perform(request.visitor().provenance(), change -> change.removeSession(cookie.getValue()))
                 .map(tree -> {
                     request.context().response().addCookie(cookie(loop, request, "", 0));
@@ -157,7 +156,7 @@ public final class LoginRoutes {
                 .password(name, old, visitor.address())
                 .recover(LoginRoutes::wrongOldPassword)
                 .compose(proof -> loop.passwords().make(fresh).map(hash -> new Renewal(proof, hash)))
-                .compose(renewal -> new AccessWriter(loop.view()).perform(visitor.provenance(), change -> {
+                .compose(renewal -> loop.accessWriter().perform(visitor.provenance(), change -> {
                     change.require(renewal.old());
                     User user = change.rights().user(name);
                     if (user == null) {

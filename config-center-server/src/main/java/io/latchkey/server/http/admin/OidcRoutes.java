@@ -10,7 +10,6 @@ import io.latchkey.server.http.support.HttpLoopContext;
 import io.latchkey.server.http.support.ProblemException;
 import io.latchkey.server.http.support.RequiredPermission;
 import io.latchkey.server.security.account.AccessChangeException;
-import io.latchkey.server.security.account.AccessWriter;
 import io.latchkey.server.security.authz.LoginSession;
 import io.latchkey.server.security.authz.OidcUser;
 import io.latchkey.server.security.authz.OidcUser.ProviderAccount;
@@ -170,7 +169,7 @@ public final class OidcRoutes {
             return Future.failedFuture(refused);
         }
         RequestAttribution provider = request.visitor().provenance().by(left.issuer());
-        return new AccessWriter(loop.view())
+        return loop.accessWriter()
                 .perform(provider, change -> change.expel(new ProviderAccount(left.issuer(), left.subject())))
                 .transform(done -> {
                     if (done.failed()) {
@@ -190,7 +189,7 @@ public final class OidcRoutes {
         long today = TimeUnit.MILLISECONDS.toDays(loop.wallClockMs());
         OidcUser person = new OidcUser(account, who.names(), today);
         // the provider makes the user, whose name may not be the one that it says
-        return new AccessWriter(loop.view())
+        return loop.accessWriter()
                 .perform(by.by(who.issuer()), change -> {
                     if (change.rights().isOpen()) {
                         throw AccessChangeException.conflict(
@@ -200,7 +199,7 @@ public final class OidcRoutes {
                 })
                 .map(tree ->
                         Objects.requireNonNull(loop.rights(tree).user(account)).name())
-                .compose(name -> new AccessWriter(loop.view()).perform(by.by(name), change -> {
+                .compose(name -> loop.accessWriter().perform(by.by(name), change -> {
                     User user = change.rights().user(account);
                     if (user == null || user.disabled()) {
                         throw AccessChangeException.conflict("the user was removed or disabled during sign-in");

@@ -34,7 +34,8 @@ public record HttpLoopContext(
         LocalTreeView view,
         HttpReadTracker reads,
         KeyIndex keys,
-        AccessStore access) {
+        AccessStore access,
+        AccessWriter accessWriter) {
     public static final String CONSISTENCY = "consistency";
 
     private static final String LOCAL = "local";
@@ -80,7 +81,7 @@ public record HttpLoopContext(
     public Future<DataTree> changeAccess(ApiRequest request, AccessChange.Plan plan) {
         serving();
         AuthenticatedCaller visitor = request.visitor();
-        return new AccessWriter(view).perform(visitor.provenance(), change -> {
+        return accessWriter.perform(visitor.provenance(), change -> {
             change.require(visitor.proof());
             plan.add(change);
         });

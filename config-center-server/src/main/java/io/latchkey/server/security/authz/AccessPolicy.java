@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -31,8 +32,8 @@ public final class AccessPolicy {
     private final Map<String, Role> usable;
 
     private final Map<String, Token> tokens;
-    /** Of tokens that were made with other tokens. */
-    private final Map<String, List<Role>> limited;
+    /** The effective roles of tokens that were created with other tokens, computed on first use. */
+    private final Map<String, List<Role>> limited = new ConcurrentHashMap<>();
 
     /** What the password takes that takes most. */
     public final int passwordRounds;
@@ -47,7 +48,6 @@ public final class AccessPolicy {
         this.usable = new HashMap<>(roles);
         users.values().forEach(user -> user.roles().forEach(this::use));
         tokens.values().forEach(token -> token.roles().forEach(this::use));
-        this.limited = limited();
         this.passwordRounds = users.values().stream()
                 .mapToInt(user -> PasswordHash.rounds(user.password()))
                 .max()
@@ -323,8 +323,7 @@ public final class AccessPolicy {
             }
             case TOKEN -> {
                 Token token = tokens.get(who.name());
-                List<Role> less = limited.get(who.name());
-                yield token == null ? List.of() : less != null ? less : find(token.roles(), usable);
+                yield token == null ? List.of() : effectiveRoles(token);
             }
         };
     }
@@ -340,38 +339,40 @@ public final class AccessPolicy {
     }
 
     /**
-     * What tokens may do that were made with other tokens, by their ids: what their roles allow, and never more than
-     * the token that made them may do now. So nothing is gained when a role gets more rules later.
+     * Returns a token's roles, limited to what the token that created it may do now. A token therefore gains nothing
+     * when rules are added to one of its roles later.
      */
-    private Map<String, List<Role>> limited() {
-        Map<String, List<Role>> found = new HashMap<>();
-        for (Token token : tokens.values()) {
-            Deque<Token> line = new ArrayDeque<>();
-            Token first = token;
-            while (first != null && !first.source().isEmpty() && !found.containsKey(first.id())) {
-                line.push(first);
-                first = line.size() > tokens.size() ? null : tokens.get(first.source());
-            }
-            List<Role> above = first == null || first.ended()
-                    ? List.of()
-                    : found.getOrDefault(first.id(), find(first.roles(), usable));
-            for (Token made : line) {
-                above = within(above, find(made.roles(), usable));
-                found.put(made.id(), above);
-            }
+    private List<Role> effectiveRoles(Token token) {
+        if (token.source().isEmpty()) {
+            return find(token.roles(), usable);
         }
-        return Map.copyOf(found);
+        Deque<Token> chain = new ArrayDeque<>();
+        Token first = token;
+        while (first != null && !first.source().isEmpty() && !limited.containsKey(first.id())) {
+            chain.push(first);
+            first = chain.size() > tokens.size() ? null : tokens.get(first.source());
+        }
+        List<Role> above = first == null || first.ended()
+                ? List.of()
+                : limited.getOrDefault(first.id(), find(first.roles(), usable));
+        for (Token created : chain) {
+            above = within(above, find(created.roles(), usable));
+            limited.put(created.id(), above);
+        }
+        return above;
     }
 
     /** The roles without the rules that allow more than those above. */
     private static List<Role> within(List<Role> above, List<Role> roles) {
         return roles.stream()
-                .map(role -> new Role(
-                        role.name(),
-                        role.rules().stream()
-                                .filter(rule ->
-                                        rule.parts().stream().allMatch(part -> allow(above, part.verb(), part.scope())))
-                                .toList()))
+                .map(role -> above.contains(role)
+                        ? role
+                        : new Role(
+                                role.name(),
+                                role.rules().stream()
+                                        .filter(rule -> rule.parts().stream()
+                                                .allMatch(part -> allow(above, part.verb(), part.scope())))
+                                        .toList()))
                 .toList();
     }
 

@@ -47,12 +47,13 @@ public final class AccessStore {
      */
     private static final String CANDIDATES = "candidates";
 
-    /**
-     * Parsed roles by the identity of their immutable znode. Without it, each change to a user, role or token would
-     * parse the rules of all roles again on every event loop.
-     */
-    private static final Cache<ZNode, Role> PARSED_ROLES =
-            Caffeine.newBuilder().weakKeys().executor(Runnable::run).build();
+    // Znodes are immutable and shared between versions of the tree. Caching by their identity therefore parses each
+    // record once, and builds each policy once for all threads.
+    private static final Cache<ZNode, User> PARSED_USERS = byIdentity().build();
+    private static final Cache<ZNode, Role> PARSED_ROLES = byIdentity().build();
+    private static final Cache<ZNode, Token> PARSED_TOKENS = byIdentity().build();
+    private static final Cache<ZNode, AccessPolicy> POLICIES =
+            byIdentity().maximumSize(4).build();
 
     private @Nullable ZNode aboveRoot;
     private @Nullable ZNode root;
@@ -85,33 +86,32 @@ public final class AccessStore {
     }
 
     public static AccessPolicy read(DataTree tree) {
-        Map<String, User> users = all(tree, USERS, AccessStore::user);
+        ZNode root = tree.node(ROOT);
+        return root == null ? AccessPolicy.OPEN : POLICIES.get(root, key -> build(tree));
+    }
+
+    private static AccessPolicy build(DataTree tree) {
+        Map<String, User> users = all(tree, USERS, PARSED_USERS, AccessStore::user);
         OidcAccounts.join(tree, users);
-        return new AccessPolicy(users, roles(tree), all(tree, TOKENS, AccessStore::token));
+        return new AccessPolicy(
+                users,
+                all(tree, ROLES, PARSED_ROLES, AccessStore::role),
+                all(tree, TOKENS, PARSED_TOKENS, AccessStore::token));
     }
 
-    private static Map<String, Role> roles(DataTree tree) {
-        Map<String, Role> roles = new HashMap<>();
-        ZNode parent = tree.node(ROLES);
-        if (parent != null) {
-            for (String name : parent.childNames()) {
-                ZNode node = parent.child(name);
-                if (node != null && node.data() != null) {
-                    roles.put(name, PARSED_ROLES.get(node, key -> role(name, Objects.requireNonNull(json(key)))));
-                }
-            }
-        }
-        return roles;
+    private static Caffeine<Object, Object> byIdentity() {
+        return Caffeine.newBuilder().weakKeys().executor(Runnable::run);
     }
 
-    private static <T> Map<String, T> all(DataTree tree, String path, BiFunction<String, JsonObject, T> reader) {
+    private static <T> Map<String, T> all(
+            DataTree tree, String path, Cache<ZNode, T> parsed, BiFunction<String, JsonObject, T> reader) {
         Map<String, T> all = new HashMap<>();
         ZNode parent = tree.node(path);
         if (parent != null) {
             for (String name : parent.childNames()) {
-                JsonObject json = json(parent.child(name));
-                if (json != null) {
-                    all.put(name, reader.apply(name, json));
+                ZNode node = parent.child(name);
+                if (node != null && node.data() != null) {
+                    all.put(name, parsed.get(node, key -> reader.apply(name, Objects.requireNonNull(json(key)))));
                 }
             }
         }

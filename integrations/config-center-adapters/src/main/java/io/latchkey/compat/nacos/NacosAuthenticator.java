@@ -35,7 +35,7 @@ final class NacosAuthenticator {
     NacosAuthenticator(HttpLoopContext loop) {
         this.loop = loop;
         this.credentials = new HttpAuthenticator(loop);
-        this.writer = new AccessWriter(loop.view());
+        this.writer = loop.accessWriter();
     }
 
     /** Who sends a request by HTTP. Fails as {@link #visitor(AuthenticatedCaller, String, DataTree)}. */
