@@ -16,6 +16,7 @@
   <properties>
     <vertx-openapi.version>5.2.3</vertx-openapi.version>
     <micrometer.version>1.17.2</micrometer.version>
+    <prometheus.version>1.7.0</prometheus.version>
   </properties>
 
   <dependencies>
@@ -109,6 +110,12 @@
           <artifactId>HdrHistogram</artifactId>
         </exclusion>
       </exclusions>
+    </dependency>
+    <dependency>
+      <!-- Micrometer depends on it only at run time. -->
+      <groupId>io.prometheus</groupId>
+      <artifactId>prometheus-metrics-exposition-textformats</artifactId>
+      <version>${prometheus.version}</version>
     </dependency>
     <dependency>
       <groupId>com.github.ben-manes.caffeine</groupId>

@@ -1,6 +1,5 @@
 package io.latchkey.server;
 
-import io.latchkey.cli.Main;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.List;
@@ -8,7 +7,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * The process that a command runs in, as far as commands need to know it; {@link Main} alone asks the platform.
+ * The process that a command runs in, as far as commands need to know it; {@code Main} alone asks the platform.
  *
  * @param environment all variables
  * @param userName the user who started the process; empty if the system has no name for this user, as in some

@@ -7,12 +7,14 @@ import io.latchkey.server.common.RateLimitedLogger;
 import io.latchkey.server.delivery.SubscriptionDispatcher;
 import io.latchkey.server.http.HttpApi.HttpContext;
 import io.latchkey.server.http.admin.AccessRoutes;
+import io.latchkey.server.http.admin.AdminServerRoutes;
 import io.latchkey.server.http.admin.BackupRoutes;
 import io.latchkey.server.http.admin.ClusterRoutes;
 import io.latchkey.server.http.admin.HealthRoutes;
 import io.latchkey.server.http.admin.LoginRoutes;
 import io.latchkey.server.http.admin.MemberRoutes;
 import io.latchkey.server.http.admin.MemoryRoutes;
+import io.latchkey.server.http.admin.MetricsRoutes;
 import io.latchkey.server.http.admin.OidcRoutes;
 import io.latchkey.server.http.admin.TimelineRoutes;
 import io.latchkey.server.http.admin.TokenRoutes;
@@ -105,6 +107,8 @@ final class ApiRouter {
     static List<Endpoint> endpoints(HttpLoopContext loop, EventRoutes streams, Buffer openApi) {
         List<Endpoint> endpoints = new ArrayList<>();
         endpoints.addAll(new HealthRoutes(loop).endpoints());
+        endpoints.addAll(new MetricsRoutes(loop).endpoints());
+        endpoints.addAll(new AdminServerRoutes(loop).endpoints());
         endpoints.addAll(new ClusterRoutes(loop).endpoints());
         endpoints.addAll(new MemoryRoutes(loop).endpoints());
         endpoints.addAll(new TreeRoutes(loop).endpoints());

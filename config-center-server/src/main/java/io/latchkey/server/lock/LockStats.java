@@ -4,7 +4,7 @@ import io.latchkey.server.common.WallClock;
 import io.latchkey.server.lock.LockStats.End;
 import io.latchkey.server.lock.LockStats.Histogram;
 import io.latchkey.server.lock.LockStats.Top;
-import io.latchkey.server.monitoring.PrometheusTextWriter;
+import io.latchkey.server.monitoring.MetricsReport;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -46,7 +46,7 @@ public record LockStats(
     }
 
     /** Adds them as metrics. Clients can't make the number of samples grow. */
-    public void write(PrometheusTextWriter text, DeadlockRegistry.State deadlocks) {
+    public void write(MetricsReport text, DeadlockRegistry.State deadlocks) {
         text.gauge("latchkey_locks_in_use", "Locks that have a holder or a waiter.", inUse)
                 .gauge("latchkey_locks_held", "Lock holders. Each reader of a shared lock is counted.", held)
                 .gauge("latchkey_locks_waiting", "Lock requests that are waiting.", waiting)
@@ -67,41 +67,30 @@ public record LockStats(
                         "latchkey_lock_possible_deadlock_age_seconds",
                         "Age of the oldest possible deadlock; 0 if there is none.",
                         deadlocks.possibleAgeSeconds(WallClock.nowMs()));
-        String granted = "latchkey_lock_grants_total";
-        text.head(granted, "Lock grants since this server started.", "counter")
-                .sample(granted, Map.of("after", "nothing"), atOnce)
-                .sample(granted, Map.of("after", "wait"), afterWait);
+        text.counters("latchkey_lock_grants_total", "Lock grants since this server started.")
+                .add(Map.of("after", "nothing"), atOnce)
+                .add(Map.of("after", "wait"), afterWait);
         text.counter(
                 "latchkey_lock_withdrawals_total", "Lock requests that left the queue without a grant.", withdrawn);
-        String how = "latchkey_lock_holds_ended_total";
-        text.head(
-                how,
+        MetricsReport.Series reasons = text.counters(
+                "latchkey_lock_holds_ended_total",
                 "Ended lock holds by reason. Reasons other than released and session_closed mean that the lock was"
-                        + " lost.",
-                "counter");
+                        + " lost.");
         for (End end : End.values()) {
             long count = ended.getOrDefault(end, 0L);
-            text.sample(how, Map.of("how", end.name().toLowerCase(Locale.ROOT)), count);
+            reasons.add(Map.of("how", end.name().toLowerCase(Locale.ROOT)), count);
         }
         histogram(text, "latchkey_lock_wait_seconds", "Time from requesting a lock until it was granted.", waits);
         histogram(text, "latchkey_lock_hold_seconds", "Time for which locks were held.", holds);
-        String longest = "latchkey_lock_top_waiting";
-        text.head(longest, "Number of waiters for each of the ten most contended locks.", "gauge");
+        MetricsReport.Series longest =
+                text.gauges("latchkey_lock_top_waiting", "Number of waiters for each of the ten most contended locks.");
         for (Top lock : top) {
-            text.sample(longest, Map.of("lock", lock.path()), lock.waiting());
+            longest.add(Map.of("lock", lock.path()), lock.waiting());
         }
     }
 
-    private static void histogram(PrometheusTextWriter text, String name, String help, Histogram.Snapshot of) {
-        text.head(name, help, "histogram");
-        for (int i = 0; i < of.boundsSeconds().size(); i++) {
-            String bound = of.boundsSeconds().get(i).toString();
-            long upTo = of.cumulative().get(i);
-            text.sample(name + "_bucket", Map.of("le", bound), upTo);
-        }
-        text.sample(name + "_bucket", Map.of("le", "+Inf"), of.count())
-                .sample(name + "_sum", Map.of(), of.sumSeconds())
-                .sample(name + "_count", Map.of(), of.count());
+    private static void histogram(MetricsReport text, String name, String help, Histogram.Snapshot of) {
+        text.histogram(name, help, Histogram.BOUNDS_SECONDS, of.counts(), of.sumSeconds());
     }
 
     /** How a hold ended. */
@@ -129,26 +118,40 @@ public record LockStats(
     /** Counts durations by size. One thread writes; others read a {@link #snapshot}. */
     static final class Histogram {
         private static final List<Double> BOUNDS_SECONDS = List.of(
-                0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1.0, 2.5, 5.0, 10.0, 30.0, 60.0, 300.0,
-                3600.0);
+                0.001,
+                0.0025,
+                0.005,
+                0.01,
+                0.025,
+                0.05,
+                0.1,
+                0.25,
+                0.5,
+                1.0,
+                2.5,
+                5.0,
+                10.0,
+                30.0,
+                60.0,
+                300.0,
+                3600.0,
+                Double.POSITIVE_INFINITY);
 
-        private final long[] counts = new long[BOUNDS_SECONDS.size() + 1];
+        private final long[] counts = new long[BOUNDS_SECONDS.size()];
         private long sumMs;
 
-        /**
-         * The counts at one moment.
-         *
-         * @param boundsSeconds upper bounds, rising
-         * @param cumulative how many values were at or below each bound
-         * @param count the number of all values
-         */
-        public record Snapshot(List<Double> boundsSeconds, List<Long> cumulative, long count, double sumSeconds) {}
+        /** The count of each bucket at one moment. */
+        public record Snapshot(List<Long> counts, double sumSeconds) {
+            public long count() {
+                return counts.stream().mapToLong(Long::longValue).sum();
+            }
+        }
 
         /** Counts a duration. One below 0 counts as 0: it comes from a clock that was set back. */
         void record(long ms) {
             long counted = Math.max(0, ms);
             int i = 0;
-            while (i < BOUNDS_SECONDS.size() && counted > BOUNDS_SECONDS.get(i) * 1_000) {
+            while (counted > BOUNDS_SECONDS.get(i) * 1_000) {
                 i++;
             }
             counts[i]++;
@@ -156,14 +159,7 @@ public record LockStats(
         }
 
         Snapshot snapshot() {
-            Long[] cumulative = new Long[BOUNDS_SECONDS.size()];
-            long sum = 0;
-            for (int i = 0; i < cumulative.length; i++) {
-                sum += counts[i];
-                cumulative[i] = sum;
-            }
-            return new Snapshot(
-                    BOUNDS_SECONDS, List.of(cumulative), Arrays.stream(counts).sum(), sumMs / 1_000.0);
+            return new Snapshot(Arrays.stream(counts).boxed().toList(), sumMs / 1_000.0);
         }
     }
 }

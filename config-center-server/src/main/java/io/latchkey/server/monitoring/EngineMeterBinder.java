@@ -126,8 +126,8 @@ public final class EngineMeterBinder {
                 .register(registry);
     }
 
-    /** All of them in Prometheus' text format, as {@link PrometheusTextWriter} writes it. */
+    /** All of them in Prometheus' text format, as {@link MetricsReport} writes it. */
     public String text() {
-        return registry.scrape(PrometheusTextWriter.CONTENT_TYPE);
+        return registry.scrape(MetricsReport.CONTENT_TYPE);
     }
 }

@@ -142,6 +142,13 @@ class MetricsTest {
     }
 
     @Test
+    void whole_numbers_are_written_as_integers() {
+        assertThat(server.get("/metrics").body())
+                .contains("\nlatchkey_serving 1\n")
+                .containsPattern("\nlatchkey_memory_data_max_bytes \\d{8,}\n");
+    }
+
+    @Test
     void a_hold_that_lasted_as_long_as_its_owner_allowed_is_a_loss() throws Exception {
         String ended = "latchkey_lock_holds_ended_total{how=\"%s\"}";
         AcquireOptions limited = AcquireOptions.waitForever().withMaxHold(Duration.ofMillis(50));

@@ -1,0 +1,230 @@
+package io.latchkey.server.http.admin;
+
+import static io.vertx.core.http.HttpMethod.GET;
+
+import io.latchkey.server.backup.Backup;
+import io.latchkey.server.common.ActiveAlerts;
+import io.latchkey.server.common.MemoryAccount;
+import io.latchkey.server.common.WorkerPool;
+import io.latchkey.server.config.NamespaceQuota;
+import io.latchkey.server.http.support.ApiRequest;
+import io.latchkey.server.http.support.ApiResponse;
+import io.latchkey.server.http.support.AuthenticatedCaller;
+import io.latchkey.server.http.support.Endpoint;
+import io.latchkey.server.http.support.HttpLoopContext;
+import io.latchkey.server.http.support.RequiredPermission;
+import io.latchkey.server.monitoring.ClusterView;
+import io.latchkey.server.monitoring.EngineMeterBinder;
+import io.latchkey.server.monitoring.MetricsReport;
+import io.latchkey.server.monitoring.ServerStatus.Lag;
+import io.latchkey.server.security.authz.Action;
+import io.latchkey.server.security.authz.Resource;
+import io.latchkey.server.security.tls.ServerTls;
+import io.latchkey.zab.core.Role;
+import io.latchkey.zab.runtime.EngineStatus;
+import io.latchkey.zab.runtime.ZabServer.ServerState;
+import io.latchkey.zab.tree.DataTree;
+import io.latchkey.zab.tree.NamespaceUse;
+import io.vertx.core.buffer.Buffer;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
+
+/** The Prometheus endpoint. */
+public final class MetricsRoutes {
+    private static final int NAMESPACES_MAX = 1_000;
+
+    private final ReentrantLock lock = new ReentrantLock();
+    private final HttpLoopContext loop;
+    private @Nullable EngineMeterBinder meters;
+
+    public MetricsRoutes(HttpLoopContext loop) {
+        this.loop = loop;
+    }
+
+    public List<Endpoint> endpoints() {
+        return List.of(Endpoint.of(GET, "/metrics", RequiredPermission.ensemble(Action.READ), this::metrics)
+                .asEssential());
+    }
+
+    /** Answers even when the server does not serve, since that is when the figures are needed most. */
+    private void metrics(ApiRequest request) {
+        MetricsReport text = new MetricsReport();
+        DataTree tree = loop.latest();
+        ClusterView cluster = loop.cluster();
+        EngineStatus status = loop.engine().status();
+        ServerState state = status.state();
+        var disk = status.disk();
+        text.gauge("latchkey_serving", "1 if this server is serving clients.", state.serving())
+                .gauge("latchkey_leading", "1 if this server is the leader.", state.role() == Role.LEADING)
+                .gauge(
+                        "latchkey_read_only",
+                        "1 if this server rejects writes because its disk is nearly full.",
+                        disk.low())
+                .gauge(
+                        "latchkey_disk_write_seconds",
+                        "Duration of the journal write in progress, or 0 if there is none.",
+                        disk.writingMs() / 1_000)
+                .gauge(
+                        "latchkey_disk_hangs",
+                        "1 if a journal write has stalled for so long that the quorum no longer relies on this server.",
+                        disk.hangs())
+                .gauge("latchkey_epoch", "Epoch of the current leader.", state.epoch())
+                .gauge("latchkey_pending", "Writes accepted but not yet committed.", status.pending())
+                .gauge("latchkey_journal_bytes", "Size of the journal on disk, in bytes.", status.journalBytes())
+                .gauge("latchkey_sessions", "Open sessions.", tree.sessions().size())
+                .gauge(
+                        "latchkey_connections",
+                        "Client connections to this server.",
+                        loop.dependencies().clients().get().size())
+                .counter(
+                        "latchkey_client_refusals_total",
+                        "Rejected client connections and requests. The log contains the reasons.",
+                        loop.dependencies().refusals().getAsLong())
+                .gauge("latchkey_znodes", "Number of znodes.", tree.nodeCount())
+                .gauge("latchkey_ephemerals", "Number of ephemeral znodes.", tree.ephemeralCount())
+                .gauge("latchkey_data_bytes", "Total size of znode paths and data, in bytes.", tree.dataBytes())
+                .gauge(
+                        "latchkey_memory_data_bytes",
+                        "Estimated heap used by the data tree, in bytes.",
+                        tree.memoryBytes())
+                .gauge(
+                        "latchkey_memory_data_max_bytes",
+                        "Data limit in bytes, derived from the smallest heap in the cluster.",
+                        cluster.dataBytesMax(tree))
+                .gauge(
+                        "latchkey_memory_full",
+                        "1 if writes that add data are rejected because the data limit is reached.",
+                        cluster.status()
+                                .room()
+                                .isFull(tree, cluster.membership().of(tree)));
+        // otherwise nobody has measured it yet, or the data are in memory
+        if (disk.freeBytes() < Long.MAX_VALUE) {
+            text.gauge(
+                    "latchkey_disk_free_bytes", "Free space on the journal's file system, in bytes.", disk.freeBytes());
+        }
+        Lag own = cluster.status().lag(status);
+        text.gauge(
+                        "latchkey_behind_seconds",
+                        "Time by which this server lags behind the committed log, or 0 if it has no leader.",
+                        own.ms() / 1_000)
+                .gauge(
+                        "latchkey_behind_transactions",
+                        "Committed transactions that are not yet on this server's disk.",
+                        own.transactions());
+        text.gauge(
+                "latchkey_clock_difference_seconds",
+                "Largest clock skew between this server and another server.",
+                TimeUnit.MILLISECONDS.toSeconds(cluster.status().clocks().differenceMs()));
+        ActiveAlerts attention = loop.dependencies().attention();
+        text.gauge(
+                        "latchkey_attention",
+                        "Number of active warnings. /readyz?verbose lists them.",
+                        HealthRoutes.attention(loop, status).size())
+                .gauge(
+                        "latchkey_audit_file_failing",
+                        "1 if the audit log cannot be written to http.auditFile.",
+                        attention.has(ActiveAlerts.AUDIT_FILE))
+                .gauge(
+                        "latchkey_audit_syslog_failing",
+                        "1 if the audit log cannot be sent to http.auditSyslog.",
+                        attention.has(ActiveAlerts.AUDIT_SYSLOG))
+                .gauge(
+                        "latchkey_data_set_aside",
+                        "1 if this server has quarantined corrupt data.",
+                        attention.has(ActiveAlerts.DAMAGED))
+                .gauge(
+                        "latchkey_last_backup_timestamp_seconds",
+                        "Unix time of the most recent backup from any server, or 0 if there is none.",
+                        TimeUnit.MILLISECONDS.toSeconds(Backup.lastMs(tree)));
+        ServerTls tls = loop.config().tls();
+        if (tls != null) {
+            text.gauge(
+                    "latchkey_http_certificate_expiry_seconds",
+                    "Unix time at which the certificate of the HTTP port expires.",
+                    tls.expires().getEpochSecond());
+        }
+        Map<String, ServerTls> certificates = loop.dependencies().certificates(loop.config());
+        if (!certificates.isEmpty()) {
+            MetricsReport.Series certificatesSeries = text.gauges(
+                    "latchkey_certificate_expiry_seconds", "Unix time at which the certificate of a port expires.");
+            certificates.forEach((port, its) ->
+                    certificatesSeries.add(Map.of("port", port), its.expires().getEpochSecond()));
+        }
+        NamespaceQuota room = NamespaceQuota.of(cluster.dataBytesMax(tree));
+        writeNamespaces(text, tree, request.visitor(), room);
+        writeAccounts(text, loop.dependencies().ledger().accounts());
+        loop.locks()
+                .figures()
+                .seen(request.visitor()::reads)
+                .write(text, loop.locks().deadlocks());
+        request.answer(WorkerPool.MONITORING
+                .run(request.context().vertx(), () -> text.text() + meters().text())
+                .map(all ->
+                        new ApiResponse(200, Map.of("Content-Type", MetricsReport.CONTENT_TYPE), Buffer.buffer(all))));
+    }
+
+    private static void writeAccounts(MetricsReport text, List<MemoryAccount> accounts) {
+        MetricsReport.Series accountBytesSeries = text.gauges(
+                "latchkey_memory_account_bytes",
+                "Memory that clients use on this server in addition to the data, by account.");
+        accounts.forEach(each -> accountBytesSeries.add(Map.of("account", each.name()), each.used()));
+        MetricsReport.Series accountLimitSeries =
+                text.gauges("latchkey_memory_account_max_bytes", "Limit of a memory account.");
+        accounts.forEach(each -> accountLimitSeries.add(Map.of("account", each.name()), each.limit()));
+        MetricsReport.Series accountRejectionsSeries = text.counters(
+                "latchkey_memory_account_rejections_total",
+                "Requests rejected and connections closed because a memory account was full.");
+        accounts.forEach(each -> accountRejectionsSeries.add(Map.of("account", each.name()), each.rejections()));
+    }
+
+    /** Of those that take most memory, if there are very many. */
+    private static void writeNamespaces(
+            MetricsReport text, DataTree tree, AuthenticatedCaller visitor, NamespaceQuota room) {
+        SortedMap<String, NamespaceUse> uses = new TreeMap<>();
+        tree.namespaceUses().entrySet().stream()
+                .filter(entry -> entry.getValue().nodes() > 0 && visitor.seesSomeOf(Resource.namespace(entry.getKey())))
+                .sorted(Comparator.comparingLong(entry -> -entry.getValue().memoryBytes()))
+                .limit(NAMESPACES_MAX)
+                .forEach(entry -> uses.put(entry.getKey(), entry.getValue()));
+        MetricsReport.Series nodesSeries =
+                text.gauges("latchkey_namespace_nodes", "Number of keys and key prefixes in a namespace.");
+        uses.forEach((name, use) -> nodesSeries.add(namespaceLabels(name), use.nodes() - 1));
+        MetricsReport.Series bytesSeries =
+                text.gauges("latchkey_namespace_bytes", "Total size of the values in a namespace, in bytes.");
+        uses.forEach((name, use) -> bytesSeries.add(namespaceLabels(name), use.bytes()));
+        MetricsReport.Series memorySeries = text.gauges(
+                "latchkey_namespace_memory_ratio",
+                "Fraction of the default memory limit used by a namespace that has no explicit limit.");
+        for (String name : uses.keySet()) {
+            if (!NamespaceQuota.hasExplicitLimit(tree, name)) {
+                memorySeries.add(namespaceLabels(name), room.used(tree, name));
+            }
+        }
+    }
+
+    /** Prometheus on Kubernetes overwrites {@code namespace} with the pod's, so the name is exported under two labels. */
+    private static Map<String, String> namespaceLabels(String name) {
+        return Map.of("config_namespace", name, "namespace", name);
+    }
+
+    /** Created on first use, because that is slow. */
+    private EngineMeterBinder meters() {
+        lock.lock();
+        try {
+            EngineMeterBinder made = meters;
+            if (made == null) {
+                made = new EngineMeterBinder(loop.engine());
+                meters = made;
+            }
+            return made;
+        } finally {
+            lock.unlock();
+        }
+    }
+}
