@@ -3,7 +3,6 @@ package io.latchkey.server.http;
 import static io.vertx.core.http.HttpMethod.GET;
 import static io.vertx.core.http.HttpMethod.HEAD;
 
-import io.latchkey.server.common.RateLimitedLogger;
 import io.latchkey.server.delivery.SubscriptionDispatcher;
 import io.latchkey.server.http.HttpApi.HttpContext;
 import io.latchkey.server.http.admin.AccessRoutes;
@@ -37,7 +36,7 @@ import io.latchkey.server.http.locks.LockViewRoutes;
 import io.latchkey.server.http.proxy.ClusterProxyRoutes;
 import io.latchkey.server.http.support.ApiRequest;
 import io.latchkey.server.http.support.AuthorizationHandler;
-import io.latchkey.server.http.support.CompatConfig.OtherCenter;
+import io.latchkey.server.http.support.CompatAdapter;
 import io.latchkey.server.http.support.Endpoint;
 import io.latchkey.server.http.support.HttpConfig;
 import io.latchkey.server.http.support.HttpLimits;
@@ -63,7 +62,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -78,25 +76,25 @@ final class ApiRouter {
     private final HttpContext shared;
     private final CrossSiteGuard guard;
     private final AuthorizationHandler accessCheck;
-    private final LostClients lostClients;
+    private final CompatAdapter adapter;
     private final List<Endpoint> endpoints;
     private final RequestLimiter limiter;
 
-    /** @param others of clients that don't know the API, and that the OpenAPI document does not tell of */
+    /** @param adapter adds the routes of other configuration centers, which are not in the OpenAPI document */
     ApiRouter(
             Vertx vertx,
             HttpContext shared,
             HttpLoopContext loop,
             SubscriptionDispatcher events,
-            List<Endpoint> others) {
+            CompatAdapter adapter) {
         this.vertx = vertx;
         this.shared = shared;
-        this.accessCheck = new AuthorizationHandler(loop);
-        this.lostClients = new LostClients(shared.config().clientsOf().served());
+        this.accessCheck = new AuthorizationHandler(loop, adapter);
+        this.adapter = adapter;
         this.guard = new CrossSiteGuard(shared.config(), accessCheck::isOpen);
         EventRoutes streams = new EventRoutes(events);
         List<Endpoint> all = new ArrayList<>(endpoints(loop, streams, shared.openApi()));
-        all.addAll(others);
+        all.addAll(adapter.endpoints());
         this.endpoints = List.copyOf(all);
         PendingOutput output = new PendingOutput(shared.dependencies().ledger());
         vertx.setPeriodic(PendingOutput.SWEEP_MS, timer -> output.sweep());
@@ -222,7 +220,7 @@ final class ApiRouter {
     }
 
     private void notFound(RoutingContext context) {
-        ProblemException lost = lostClients.problem(context.request());
+        ProblemException lost = adapter.explainNotFound(context.request());
         Responses.fail(context, lost == null ? ProblemException.ofStatus(404) : lost);
     }
 
@@ -260,57 +258,6 @@ final class ApiRouter {
     private static void sendOpenApi(ApiRequest request, Buffer document) {
         request.context().response().putHeader("Content-Type", "application/yaml");
         Responses.end(request.context(), document);
-    }
-
-    /**
-     * Clients of other configuration centers whose address is nearly right. They only say that they have found nothing,
-     * or go on with old values; so the log says here what to change. Loop only.
-     */
-    private static final class LostClients {
-        private static final Pattern OF_APOLLO =
-                Pattern.compile(".*/(services/config|notifications/v2|configs/[^/]+/[^/]+/.+|configfiles/.+/.+)");
-        private static final Pattern OF_NACOS = Pattern.compile(".*/v[123]/(client/)?(cs|ns|auth)/.*");
-        private static final String OF_SPRING = "vnd.spring-cloud.config-server";
-
-        private final RateLimitedLogger found = new RateLimitedLogger(ApiRouter.class);
-        private final Set<OtherCenter> served;
-
-        LostClients(Set<OtherCenter> served) {
-            this.served = served;
-        }
-
-        /** The answer to a request for something that is not there; null if no such client has sent it. */
-        @Nullable
-        ProblemException problem(HttpServerRequest request) {
-            String path = String.valueOf(request.path());
-            String accept = String.valueOf(request.getHeader("Accept"));
-            OtherCenter center = OF_APOLLO.matcher(path).matches()
-                    ? OtherCenter.APOLLO
-                    : OF_NACOS.matcher(path).matches()
-                            ? OtherCenter.NACOS
-                            : accept.contains(OF_SPRING) ? OtherCenter.SPRING_CLOUD_CONFIG : null;
-            if (center == null) {
-                return null;
-            }
-            String here = (request.isSSL() ? "https://" : "http://") + request.authority();
-            String right = switch (center) {
-                case APOLLO -> "apollo.meta=" + here + "/apollo";
-                case NACOS -> "serverAddr=" + request.authority() + " and contextPath=nacos";
-                case SPRING_CLOUD_CONFIG -> "spring.cloud.config.uri=" + here + "/spring";
-            };
-            String detail = path.contains("/ns/")
-                    ? "only the Nacos configuration API is supported; point spring.cloud.nacos.discovery.server-addr to a"
-                            + " Nacos server"
-                    : served.contains(center)
-                            ? "unknown URL; configure the client with " + right
-                            : "this server does not serve clients of " + center.word() + ": set http.clientsOf: ["
-                                    + center.word() + "] on all servers, and " + right;
-            found.warn(
-                    center.word(),
-                    "unsupported request from the " + center.word() + " client at "
-                            + request.remoteAddress().hostAddress() + " for " + path + ": " + detail);
-            return ProblemException.notFound(detail);
-        }
     }
 
     /**

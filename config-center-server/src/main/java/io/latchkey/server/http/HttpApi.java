@@ -265,7 +265,7 @@ public final class HttpApi {
                     .setDecompressionSupported(false);
             HttpServer made = vertx.createHttpServer(config.on(options))
                     .exceptionHandler(this::broken)
-                    .requestHandler(new ApiRouter(vertx, shared, loop, events, others.endpoints()).router());
+                    .requestHandler(new ApiRouter(vertx, shared, loop, events, others).router());
             server = made;
             vertx.setPeriodic(config.limits().heartbeatMs(), ignored -> events.beat());
             PasswordChecker signIns = shared.dependencies().passwords();

@@ -8,7 +8,6 @@ import io.latchkey.server.security.authz.RequestAttribution;
 import io.latchkey.server.security.authz.Role;
 import io.latchkey.zab.tree.DataTree;
 import io.vertx.core.Future;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
@@ -25,16 +24,16 @@ class AccessWriterTest extends AuthenticatedServerTestBase {
 
     @Test
     void a_burst_is_bounded_is_planned_once_and_does_not_delay_other_callers() {
-        List<Future<DataTree>> results = server.onLoop((view, loop) -> {
-            AccessWriter writer = new AccessWriter(view);
-            List<Future<DataTree>> all = new ArrayList<>();
-            for (int i = 0; i < 300; i++) {
-                all.add(createRole(writer, "ann", "burst-" + i));
-            }
-            all.add(createRole(writer, "bob", "other"));
-            return all;
-        });
-        Future.join(results).otherwiseEmpty().await();
+        List<Future<DataTree>> results = new CopyOnWriteArrayList<>();
+        server.onLoop((view, loop) -> () -> {
+                    AccessWriter writer = new AccessWriter(view);
+                    for (int i = 0; i < 300; i++) {
+                        results.add(createRole(writer, "ann", "burst-" + i));
+                    }
+                    results.add(createRole(writer, "bob", "other"));
+                    return Future.join(results).otherwiseEmpty();
+                })
+                .run();
 
         assertThat(planned).doesNotHaveDuplicates().hasSize(258);
         assertThat(planned.indexOf("other")).isLessThan(3);

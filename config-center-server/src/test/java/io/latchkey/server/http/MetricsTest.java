@@ -8,7 +8,7 @@ import io.latchkey.client.LockLease;
 import io.latchkey.client.testing.LogCapture;
 import io.latchkey.client.testing.Tools;
 import io.latchkey.client.testing.Waiting;
-import io.latchkey.server.monitoring.PrometheusTextWriter;
+import io.latchkey.server.monitoring.MetricsReport;
 import io.latchkey.server.settings.Settings;
 import io.latchkey.zab.runtime.EngineStatus.DiskStatus;
 import io.latchkey.zab.tree.Acl;
@@ -263,10 +263,10 @@ class MetricsTest {
     }
 
     @Test
-    void text_is_escaped_as_the_format_has_it() {
-        assertThat(new PrometheusTextWriter()
+    void text_is_escaped_as_the_format_has_it() throws Exception {
+        assertThat(new MetricsReport()
                         .gauge("a", "two\nlines \\ and \"quotes\"", 1)
-                        .toString())
+                        .text())
                 .isEqualTo("# HELP a two\\nlines \\\\ and \"quotes\"\n# TYPE a gauge\na 1\n");
     }
 }

@@ -8,23 +8,32 @@ import io.latchkey.compat.springcloud.SpringCloudConfigAdapter;
 import io.latchkey.server.common.SharedPort;
 import io.latchkey.server.http.support.CompatAdapter;
 import io.latchkey.server.http.support.CompatConfig;
+import io.latchkey.server.http.support.CompatConfig.OtherCenter;
 import io.latchkey.server.http.support.Endpoint;
 import io.latchkey.server.http.support.HttpDependencies;
 import io.latchkey.server.http.support.HttpLoopContext;
+import io.latchkey.server.http.support.ProblemException;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpServerRequest;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** The rooms that are switched on, on one event loop. */
 public final class CompatAdapters implements CompatAdapter {
     private final List<CompatAdapter> rooms = new ArrayList<>();
     private final ConfigContentService contents;
+    private final MisconfiguredClients misconfigured;
 
     /** What the server finds. */
     public static final class Found implements Provider {
         @Override
-        public ForLoops serve(HttpDependencies dependencies) {
+        public ForLoops serve(Set<OtherCenter> served, HttpDependencies dependencies) {
+            if (served.isEmpty()) {
+                return (vertx, loop, nacosPort) -> new MisconfiguredClients(served);
+            }
             PollingClients polling =
                     new PollingClients(dependencies.deliveries(), dependencies.ledger().watches, System::nanoTime);
             return (vertx, loop, nacosPort) ->
@@ -35,6 +44,7 @@ public final class CompatAdapters implements CompatAdapter {
     private CompatAdapters(Vertx vertx, HttpLoopContext loop, ConfigContentService contents, SharedPort nacosPort) {
         this.contents = contents;
         CompatConfig centers = loop.config().clientsOf();
+        misconfigured = new MisconfiguredClients(centers.served());
         centers.served().stream()
                 .sorted()
                 .map(center -> switch (center) {
@@ -48,6 +58,18 @@ public final class CompatAdapters implements CompatAdapter {
     @Override
     public List<Endpoint> endpoints() {
         return rooms.stream().flatMap(room -> room.endpoints().stream()).toList();
+    }
+
+    @Override
+    public @Nullable String channel(String route) {
+        return route.startsWith("/nacos/")
+                ? NacosAdapter.CHANNEL
+                : route.startsWith("/apollo/") ? "Apollo" : route.startsWith("/spring/") ? "Spring" : null;
+    }
+
+    @Override
+    public @Nullable ProblemException explainNotFound(HttpServerRequest request) {
+        return misconfigured.explainNotFound(request);
     }
 
     @Override

@@ -12,6 +12,7 @@ import io.latchkey.server.security.authz.Resource;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.RoutingContext;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -43,9 +44,11 @@ public final class AuthorizationHandler {
     private final RateLimitedLogger log = new RateLimitedLogger(AuthorizationHandler.class);
 
     private final HttpLoopContext loop;
+    private final CompatAdapter adapter;
     private final HttpAuthenticator credentials;
 
-    public AuthorizationHandler(HttpLoopContext loop) {
+    public AuthorizationHandler(HttpLoopContext loop, CompatAdapter adapter) {
+        this.adapter = adapter;
         this.loop = loop;
         this.credentials = new HttpAuthenticator(loop);
     }
@@ -115,7 +118,8 @@ public final class AuthorizationHandler {
         String program = context.request().getHeader("User-Agent");
         RequestOrigin origin = new RequestOrigin(
                 loop.config().proxies().sender(context.request()),
-                RequestOrigin.wayByHttp(endpoint.template(), proof),
+                Objects.requireNonNullElse(
+                        adapter.channel(endpoint.template()), RequestOrigin.wayByHttp(endpoint.template(), proof)),
                 program == null ? "" : program);
         AuthenticatedCaller visitor = new AuthenticatedCaller(proof, credentials.rights(), origin);
         context.put(VISITOR, visitor);

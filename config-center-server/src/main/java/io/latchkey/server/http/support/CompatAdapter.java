@@ -4,15 +4,28 @@ import io.latchkey.server.common.SharedPort;
 import io.latchkey.server.http.support.CompatConfig.OtherCenter;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpServerRequest;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Serves the clients of other configuration centers, on one event loop. */
 public interface CompatAdapter {
     /** The requests that these clients send; none of them is part of the API. */
     List<Endpoint> endpoints();
+
+    /** Returns the audit log's name for requests to a route, or null if this adapter does not serve the route. */
+    default @Nullable String channel(String route) {
+        return null;
+    }
+
+    /** Returns a helpful error for a request that matched no route, or null if the client is not recognized. */
+    default @Nullable ProblemException explainNotFound(HttpServerRequest request) {
+        return null;
+    }
 
     /** Opens the ports that some of them need. Fails with {@link PortClosed}. */
     default Future<?> open() {
@@ -41,18 +54,18 @@ public interface CompatAdapter {
 
     /** What {@link ServiceLoader} looks for. A build can leave it out. */
     interface Provider {
-        ForLoops serve(HttpDependencies dependencies);
+        ForLoops serve(Set<OtherCenter> served, HttpDependencies dependencies);
     }
 
-    /** If none are served, this costs nothing. */
+    /** Loads the adapters. The module is required only if {@code served} is not empty. */
     static ForLoops of(Set<OtherCenter> served, HttpDependencies dependencies) throws IOException {
-        if (served.isEmpty()) {
+        Optional<Provider> provider = ServiceLoader.load(Provider.class, CompatAdapter.class.getClassLoader())
+                .findFirst();
+        if (provider.isPresent()) {
+            return provider.get().serve(served, dependencies);
+        } else if (served.isEmpty()) {
             return (vertx, loop, nacosPort) -> List::of;
         }
-        return ServiceLoader.load(Provider.class, CompatAdapter.class.getClassLoader())
-                .findFirst()
-                .orElseThrow(() -> new IOException(
-                        "http.clientsOf is set, but this build does not include the 'other-centers' module"))
-                .serve(dependencies);
+        throw new IOException("http.clientsOf is set, but this build does not include the 'other-centers' module");
     }
 }

@@ -159,15 +159,14 @@ public final class HttpAuthenticator {
     }
 
     /**
-     * Who has opened a connection, if its requests can't tell it, as those of Nacos: the user whom the client's
-     * certificate names.
+     * Authenticates a connection by its client certificate, for protocols whose requests have no HTTP credentials.
      */
-    public AuthenticatedCaller of(HttpConnection connection) {
+    public AuthenticatedCaller of(HttpConnection connection, String channel) {
         AccessPolicy rights = rights();
         return new AuthenticatedCaller(
                 rights.isOpen() ? Authentication.of(Identity.ANYBODY) : certificate(connection),
                 rights,
-                new RequestOrigin(String.valueOf(connection.remoteAddress().hostAddress()), "Nacos", ""));
+                new RequestOrigin(String.valueOf(connection.remoteAddress().hostAddress()), channel, ""));
     }
 
     /** The user whom the client's certificate names; nobody if there is no certificate, or no such user. */

@@ -12,13 +12,6 @@ public record RequestOrigin(String address, String way, String says) {
 
     /** @param route as the API describes it */
     public static String wayByHttp(String route, Authentication proof) {
-        if (route.startsWith("/nacos/")) {
-            return "Nacos";
-        } else if (route.startsWith("/apollo/")) {
-            return "Apollo";
-        } else if (route.startsWith("/spring/")) {
-            return "Spring";
-        }
         boolean forBrowsers = route.equals("/api/v1/access/sign-in") || route.equals("/api/v1/access/callback");
         return forBrowsers || proof.means() == Authentication.Means.SESSION ? "UI" : "HTTP API";
     }

@@ -41,6 +41,9 @@ import org.jspecify.annotations.Nullable;
  * group's name.
  */
 public final class NacosAdapter implements CompatAdapter {
+    /** The name of this adapter in the audit log. */
+    public static final String CHANNEL = "Nacos";
+
     static final String NO_NAMING = "only the Nacos configuration API is supported, not service discovery; point"
             + " spring.cloud.nacos.discovery.server-addr to a Nacos server";
 

@@ -423,7 +423,7 @@ final class NacosGrpcServer {
 
         private Future<ClientDescriptor> asker(Asked asked, DataTree tree) {
             Map<String, String> headers = asked.request().headers();
-            AuthenticatedCaller visitor = credentials.of(asked.connection());
+            AuthenticatedCaller visitor = credentials.of(asked.connection(), NacosAdapter.CHANNEL);
             return signIn.visitor(visitor, headers.getOrDefault("accessToken", ""), tree)
                     .map(known -> new ClientDescriptor(
                             known,

@@ -1,0 +1,67 @@
+package io.latchkey.compat;
+
+import io.latchkey.server.common.RateLimitedLogger;
+import io.latchkey.server.http.support.CompatAdapter;
+import io.latchkey.server.http.support.CompatConfig.OtherCenter;
+import io.latchkey.server.http.support.Endpoint;
+import io.latchkey.server.http.support.ProblemException;
+import io.vertx.core.http.HttpServerRequest;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Recognizes clients of other configuration centers that use a wrong URL, and logs the correct setting. The clients
+ * themselves only report a missing configuration, or keep their cached values. Confined to the event loop.
+ */
+final class MisconfiguredClients implements CompatAdapter {
+    private static final Pattern OF_APOLLO =
+            Pattern.compile(".*/(services/config|notifications/v2|configs/[^/]+/[^/]+/.+|configfiles/.+/.+)");
+    private static final Pattern OF_NACOS = Pattern.compile(".*/v[123]/(client/)?(cs|ns|auth)/.*");
+    private static final String OF_SPRING = "vnd.spring-cloud.config-server";
+
+    private final RateLimitedLogger found = new RateLimitedLogger(MisconfiguredClients.class);
+    private final Set<OtherCenter> served;
+
+    MisconfiguredClients(Set<OtherCenter> served) {
+        this.served = served;
+    }
+
+    @Override
+    public List<Endpoint> endpoints() {
+        return List.of();
+    }
+
+    @Override
+    public @Nullable ProblemException explainNotFound(HttpServerRequest request) {
+        String path = String.valueOf(request.path());
+        String accept = String.valueOf(request.getHeader("Accept"));
+        OtherCenter center = OF_APOLLO.matcher(path).matches()
+                ? OtherCenter.APOLLO
+                : OF_NACOS.matcher(path).matches()
+                        ? OtherCenter.NACOS
+                        : accept.contains(OF_SPRING) ? OtherCenter.SPRING_CLOUD_CONFIG : null;
+        if (center == null) {
+            return null;
+        }
+        String here = (request.isSSL() ? "https://" : "http://") + request.authority();
+        String right = switch (center) {
+            case APOLLO -> "apollo.meta=" + here + "/apollo";
+            case NACOS -> "serverAddr=" + request.authority() + " and contextPath=nacos";
+            case SPRING_CLOUD_CONFIG -> "spring.cloud.config.uri=" + here + "/spring";
+        };
+        String detail = path.contains("/ns/")
+                ? "only the Nacos configuration API is supported; point spring.cloud.nacos.discovery.server-addr to a"
+                        + " Nacos server"
+                : served.contains(center)
+                        ? "unknown URL; configure the client with " + right
+                        : "this server does not serve clients of " + center.word() + ": set http.clientsOf: ["
+                                + center.word() + "] on all servers, and " + right;
+        found.warn(
+                center.word(),
+                "unsupported request from the " + center.word() + " client at "
+                        + request.remoteAddress().hostAddress() + " for " + path + ": " + detail);
+        return ProblemException.notFound(detail);
+    }
+}
