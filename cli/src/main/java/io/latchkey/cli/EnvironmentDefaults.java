@@ -11,11 +11,11 @@ import picocli.CommandLine.IDefaultValueProvider;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** Defaults of the commands' options from the environment, as their help says. */
+/** Supplies option defaults from the environment, as documented in the help. */
 final class EnvironmentDefaults implements IDefaultValueProvider {
     private static final String AUTHOR = "--author";
 
-    /** Each stands for the other where only one is set: most people have one server. */
+    /** If only one of these is set, it is used for both, because most users have one server. */
     private static final String API = "LATCHKEY_API";
 
     private static final String SERVER = "LATCHKEY_SERVER";
@@ -27,7 +27,7 @@ final class EnvironmentDefaults implements IDefaultValueProvider {
     private static final String KEY = "--key";
     private static final String CERTIFICATE_PASSWORD = "--cert-password-file";
 
-    /** The environment does not give an option if one of these was typed. */
+    /** An option is not taken from the environment if one of these was given on the command line. */
     private static final Map<String, List<String>> RULED_OUT = Map.of(
             TOKEN, List.of(USER, CERTIFICATE),
             USER, List.of(TOKEN, CERTIFICATE),
@@ -51,7 +51,7 @@ final class EnvironmentDefaults implements IDefaultValueProvider {
             Map.entry("--admin-key-file", List.of("LATCHKEY_ADMIN_KEY_FILE")),
             Map.entry(AUTHOR, List.of("LATCHKEY_AUTHOR", "USER", "LOGNAME", "USERNAME")));
 
-    /** Where the configuration of users may be, and the path below it. */
+    /** The candidate locations of the user's configuration, each with its relative path. */
     private static final List<Map.Entry<String, String>> HOMES = List.of(
             Map.entry("XDG_CONFIG_HOME", "latchkey"),
             Map.entry("APPDATA", "latchkey"),
@@ -62,10 +62,10 @@ final class EnvironmentDefaults implements IDefaultValueProvider {
     private final Set<String> typed;
 
     /**
-     * Defaults for one command line.
+     * Creates the defaults for one command line.
      *
-     * @param userName the author of changes if no other is given; empty for none
-     * @param words    the words of the command line; if they say how to sign in, the environment adds nothing to that
+     * @param userName the default author of changes, or empty
+     * @param words the arguments; if they specify credentials, the environment adds none
      */
     EnvironmentDefaults(Map<String, String> environment, String userName, String... words) {
         this.environment = Map.copyOf(environment);
@@ -89,7 +89,7 @@ final class EnvironmentDefaults implements IDefaultValueProvider {
         return variable == null ? otherwise(name) : valueOf(variable, name);
     }
 
-    /** The one that gives an option its default; null if none does. */
+    /** Returns the variable that supplies an option's default, or null. */
     private @Nullable String variableOf(String option) {
         return VARIABLES.getOrDefault(option, List.of()).stream()
                 .filter(name -> !variable(name).isBlank())
@@ -97,7 +97,10 @@ final class EnvironmentDefaults implements IDefaultValueProvider {
                 .orElse(null);
     }
 
-    /** The variable that gives an option its value; null if it was typed, or has its default. */
+    /**
+     * Returns the variable that supplied an option's value, or null if it came from the command line or the built-in
+     * default.
+     */
     @Nullable
     String sourceOf(OptionSpec option) {
         boolean given = typed.stream()

@@ -82,7 +82,7 @@ final class HelpLayout {
         List<OptionSpec> visible = help.commandSpec().options().stream()
                 .filter(option -> !option.hidden())
                 .toList();
-        // a server's own flags and offline commands may reuse these names with another meaning
+        // Server flags and offline commands may reuse these names with another meaning.
         boolean connects =
                 visible.stream().anyMatch(option -> option.longestName().equals("--ca"));
         if (!connects) {

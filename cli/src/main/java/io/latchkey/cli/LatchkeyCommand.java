@@ -76,7 +76,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/** The root of the command line: every command of the program is registered here. */
+/** The root command, which registers all other commands. */
 @Command(
         name = "latchkey",
         mixinStandardHelpOptions = true,
@@ -107,10 +107,10 @@ public final class LatchkeyCommand implements ClientCommand.Program {
     }
 
     /**
-     * The command line; a call without a command prints the help and counts as wrong usage.
+     * Builds the command line. Running it without a command prints the help and is a usage error.
      *
-     * @param args if they begin with a command, only that command is registered: to read the options of all commands
-     *             takes longer than most commands run
+     * @param args if they start with a command, only that command is registered, because modeling all commands takes
+     *     longer than most of them run
      */
     public static CommandLine commandLine(ProcessContext context, String... args) {
         CommandLine root = new CommandLine(new LatchkeyCommand(context));
@@ -128,7 +128,7 @@ public final class LatchkeyCommand implements ClientCommand.Program {
         }
         root.getSubcommands().values().forEach(LatchkeyCommand::addExitCodes);
         HelpLayout.install(root, headings);
-        root.setExpandAtFiles(false); // a word that begins with @ stays as it was typed
+        root.setExpandAtFiles(false); // Keep arguments that start with @ literal.
         root.setCaseInsensitiveEnumValuesAllowed(true);
         EnvironmentDefaults defaults = new EnvironmentDefaults(context.environment(), context.userName(), args);
         root.setParameterExceptionHandler(new WrongUsage(defaults));
@@ -140,7 +140,7 @@ public final class LatchkeyCommand implements ClientCommand.Program {
         return root;
     }
 
-    /** Below the examples of a command, unless they end with exit codes of its own. */
+    /** Appends the exit codes to a command's examples, unless it lists its own. */
     private static void addExitCodes(CommandLine command) {
         CommandLine.Model.UsageMessageSpec usage = command.getCommandSpec().usageMessage();
         List<String> footer = new ArrayList<>(List.of(usage.footer()));
@@ -151,7 +151,7 @@ public final class LatchkeyCommand implements ClientCommand.Program {
         command.getSubcommands().values().forEach(LatchkeyCommand::addExitCodes);
     }
 
-    /** Runs the command of a command line. */
+    /** Runs the command. */
     public static int execute(CommandLine root, String... args) {
         String[] sound;
         try {
@@ -229,7 +229,7 @@ public final class LatchkeyCommand implements ClientCommand.Program {
         return ExitCode.USAGE;
     }
 
-    /** The version in the jar's manifest. A build without a jar has no version. */
+    /** Reports the version from the jar's manifest. A build without a jar has none. */
     static final class Version implements CommandLine.IVersionProvider {
         @Override
         public String[] getVersion() {
@@ -241,9 +241,9 @@ public final class LatchkeyCommand implements ClientCommand.Program {
     }
 
     /**
-     * A value for {@code latchkey put} that begins with a dash, like {@code -Xmx512m}. The parser would take it for an
-     * option. A value like {@code -mx512m} would even be read as several short options, and the key would get a value
-     * that nobody has typed.
+     * Handles a value for {@code latchkey put} that starts with a dash, such as {@code -Xmx512m}, which the parser
+     * would treat as an option. A value such as {@code -mx512m} would even be parsed as several short options,
+     * publishing an unintended value.
      */
     private static final class DashedValue {
         private static final String PUT = "put";
@@ -259,9 +259,9 @@ public final class LatchkeyCommand implements ClientCommand.Program {
         }
 
         /**
-         * The same arguments; if a word can only be the value, it is put behind {@code --}.
+         * Returns the arguments, with a word that can only be the value moved after {@code --}.
          *
-         * @throws CliException if the word can be the value or an option
+         * @throws CliException if the word is ambiguous
          */
         static String[] marked(CommandLine root, String... args) {
             CommandLine put = root.getSubcommands().get(PUT);
@@ -325,7 +325,7 @@ public final class LatchkeyCommand implements ClientCommand.Program {
                 "  eval \"$(latchkey completion zsh)\"   add this line to ~/.zshrc"
             })
     private static final class CompletionCommand extends ClientCommand {
-        /** The shells that are known. */
+        /** The supported shells. */
         enum Shell {
             bash,
             zsh
@@ -337,7 +337,7 @@ public final class LatchkeyCommand implements ClientCommand.Program {
         @Override
         protected int run() {
             CommandLine root = spec().root().commandLine();
-            // the script works in both shells: in zsh it loads the support for bash completions
+            // The script works in both shells; in zsh it loads the bash completion support.
             String script = AutoComplete.bash(root.getCommandName(), root) + names();
             out().print(shell == Shell.zsh ? "autoload -Uz compinit && compinit\n" + script : script);
             return ExitCode.OK;
@@ -353,13 +353,12 @@ public final class LatchkeyCommand implements ClientCommand.Program {
     }
 
     /**
-     * Answers a wrong command line. It first prints how to write the command, and then the error, since people read the
-     * last line.
+     * Handles usage errors. Prints the synopsis first and the error last, because users read the last line.
      *
-     * @param defaults know which values were not typed, but come from a variable
+     * @param defaults identifies the values that came from environment variables
      */
     private record WrongUsage(EnvironmentDefaults defaults) implements IParameterExceptionHandler {
-        /** How the parser begins to tell of a value that has not the right form. */
+        /** Matches the start of the parser's message for a malformed value. */
         private static final Pattern VALUE = Pattern.compile(
                 "Invalid value for (?:option '(\\S+)'(?: \\(.+?\\))?|positional parameter at index \\S+ \\((.+?)\\)): (.*)");
 
@@ -367,7 +366,7 @@ public final class LatchkeyCommand implements ClientCommand.Program {
         private static final Pattern TOO_FEW =
                 Pattern.compile("option '(\\S+)' at index \\d+ \\((.*)\\) requires at least (\\d+) values.*");
 
-        /** What people type that is right in another command, or in another form, by how the error begins. */
+        /** Hints for input that is valid in another command or form, keyed by the start of the error. */
         private static final Map<String, String> OTHER_FORMS = Map.of(
                 "latchkey get: unknown option --version",
                 "to read an old version, use: latchkey history KEY --version N",
@@ -397,11 +396,11 @@ public final class LatchkeyCommand implements ClientCommand.Program {
         }
 
         private static String unmatched(CommandLine command, UnmatchedArgumentException e) {
-            // without what is behind =, which may be a secret
+            // Omit the text after the equals sign, which may be a secret.
             String word = e.getUnmatched().get(0).replaceFirst("^(--[^=]+)=.*", "$1");
             CommandSpec spec = command.getCommandSpec();
             if (e.isUnknownOption()) {
-                // of options of one letter, each is near to each
+                // Skip single-letter options, which are all close to each other.
                 Set<String> options = spec.optionsMap().keySet().stream()
                         .filter(option -> option.length() > 2 && word.length() > 2)
                         .collect(Collectors.toSet());
@@ -417,7 +416,7 @@ public final class LatchkeyCommand implements ClientCommand.Program {
                     : "unknown command '" + word + "'" + NameSuggester.among(commands, word);
         }
 
-        /** Who leaves out the first part of a long name is told all that go on like that. */
+        /** Suggests options, including all that match if the first part of a long name was omitted. */
         private static String near(Set<String> options, String word) {
             String end = word.replaceFirst("^-+", "-");
             List<String> longer = options.stream()
@@ -453,7 +452,7 @@ public final class LatchkeyCommand implements ClientCommand.Program {
             return (variable == null ? typed : "environment variable " + variable) + ": " + problem;
         }
 
-        /** The problem of a command, with what to write instead if that is known. */
+        /** Appends a hint to the error if one is known. */
         private static String withOtherForm(String problem) {
             return OTHER_FORMS.entrySet().stream()
                     .filter(known -> problem.startsWith(known.getKey()))

@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Where the program starts, and the one place that knows the platform's environment and ends the process. */
+/** The entry point, and the only class that reads the platform's environment or exits the process. */
 public final class Main {
     private Main() {}
 
@@ -37,15 +37,18 @@ public final class Main {
         System.exit(run(context, args));
     }
 
-    /** Where TERM is set on Windows, as by Git's shell, picocli takes pipes for terminals. */
-    @SuppressWarnings("SystemConsoleNull") // what picocli itself looks at
+    /**
+     * Disables terminal detection on Windows if TERM is set, as in Git Bash, where picocli mistakes pipes for
+     * terminals.
+     */
+    @SuppressWarnings("SystemConsoleNull") // The same check that picocli uses.
     private static void leavePipesPlain() {
         if (System.console() == null && System.getenv("CLICOLOR_FORCE") == null) {
             System.setProperty("picocli.ansi", "false");
         }
     }
 
-    /** The user who runs the program. Java says "?" if it does not know the name. */
+    /** Returns the current user. Java reports "?" if the name is unknown. */
     private static String userName() {
         String name = System.getProperty("user.name", "");
         return name.equals("?") ? "" : name;
@@ -66,16 +69,16 @@ public final class Main {
     }
 
     /**
-     * Writes UTF-8, whatever the locale: a script under LANG=C must get the value that was published, not question
-     * marks.
+     * Writes UTF-8 regardless of the locale, so that a script under LANG=C gets the published value rather than
+     * question marks.
      */
     private static PrintWriter utf8(PrintStream stream) {
         return new PrintWriter(new OutputStreamWriter(stream, StandardCharsets.UTF_8), true);
     }
 
     /**
-     * The command that starts this program again: the same Java with the same options. A jar is started as a jar, since
-     * its manifest opens packages that the program needs.
+     * Returns the command that relaunches this program with the same JVM and options. A jar is launched as a jar,
+     * because its manifest opens required packages.
      */
     private static List<String> relaunch() {
         List<String> command = new ArrayList<>();
@@ -91,12 +94,12 @@ public final class Main {
     }
 
     /**
-     * Where results go. Java's own {@code System.out} keeps quiet about what it could not write; this remembers it, so
-     * that a command can't end well over an empty file.
+     * Standard output that records write failures, which {@code System.out} swallows, so that a command cannot succeed
+     * with lost output.
      */
     private static final class StandardOutput extends FilterOutputStream {
         private static final int FAILED = 1;
-        /** As shells count a program that writes to a pipe that nobody reads any more. */
+        /** The shell's exit code for a process that writes to a closed pipe. */
         private static final int BROKEN_PIPE = 141;
 
         private @Nullable IOException trouble;
@@ -109,7 +112,7 @@ public final class Main {
             super(new BufferedOutputStream(out));
         }
 
-        /** Writes UTF-8, whatever the locale: a script under LANG=C must get the value that was published. */
+        /** Writes UTF-8 regardless of the locale, so that a script under LANG=C gets the published value. */
         PrintWriter writer() {
             return new PrintWriter(new OutputStreamWriter(this, StandardCharsets.UTF_8), true);
         }
@@ -143,10 +146,10 @@ public final class Main {
         }
 
         /**
-         * The exit code of a command that has written to this.
+         * Returns the exit code, taking write failures into account.
          *
-         * @param code what the command returned
-         * @param err is told if its results are lost; whoever has closed a pipe knows it
+         * @param code the command's own exit code
+         * @param err receives a message if output was lost, except for a closed pipe
          */
         int exitCode(int code, PrintWriter err) {
             IOException lost = trouble;

@@ -1,4 +1,4 @@
-/** The command line: one class per command. */
+/** The CLI, with one class per command. */
 @NullMarked
 package io.latchkey.cli;
 

@@ -35,13 +35,13 @@ import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** A {@link DiskRing} for each event loop of a Vert.x; none where its loops don't use io_uring. */
+/** Holds one {@link DiskRing} per Vert.x event loop. Empty if the event loops do not use io_uring. */
 public final class IoUringDiskIo implements AsyncDiskIo {
     private final Map<Thread, Ring> rings = new ConcurrentHashMap<>();
 
     private IoUringDiskIo() {}
 
-    /** Until {@link #close}. */
+    /** Creates the rings, which stay registered until {@link #close}. */
     public static Future<IoUringDiskIo> open(Vertx vertx) {
         IoUringDiskIo rings = new IoUringDiskIo();
         List<Future<Void>> all = new ArrayList<>();
@@ -84,7 +84,7 @@ public final class IoUringDiskIo implements AsyncDiskIo {
         return new RingFile(Opening.of(path));
     }
 
-    /** Any of the loops may write to it. */
+    /** A file that any of the event loops may write to. */
     private final class RingFile implements File {
         private final FileDescriptor file;
 
@@ -104,7 +104,7 @@ public final class IoUringDiskIo implements AsyncDiskIo {
         }
     }
 
-    /** Once nothing is written any more. */
+    /** Closes the rings. Call only after the last write has completed. */
     public Future<?> close() {
         List<Future<Void>> all = new ArrayList<>();
         for (Ring ring : List.copyOf(rings.values())) {
@@ -120,18 +120,18 @@ public final class IoUringDiskIo implements AsyncDiskIo {
     }
 
     /**
-     * Opens a file for a {@link DiskRing}, by an io_uring of its own: Java shows nobody the descriptor of a file that
-     * it has opened.
+     * Opens a file for a {@link DiskRing} through a dedicated io_uring, because Java does not expose the descriptors of
+     * the files it opens.
      */
     private static final class Opening implements IoUringIoHandle {
         private static final int ENTRIES = 8;
 
-        // as linux/io_uring.h and fcntl.h have them
+        // Values from linux/io_uring.h and fcntl.h.
         private static final byte OPEN = 18;
         private static final int RELATIVE_TO_DIRECTORY = -100;
         private static final int WRITE_ONLY_AND_SYNC = 0x1001;
         private static final int CLOSE_ON_EXEC = 0x80000;
-        /** O_DIRECT of x86 and of ARM. To the other one, each means that only a directory may be opened. */
+        /** The values of O_DIRECT on x86 and ARM. Each means O_DIRECTORY on the other architecture. */
         private static final List<Integer> PAST_THE_PAGE_CACHE = List.of(0x4000, 0x10000);
 
         private static final int NO_DIRECTORY = -20;
@@ -140,7 +140,7 @@ public final class IoUringDiskIo implements AsyncDiskIo {
 
         private Opening() {}
 
-        /** For writes past the page cache, each with its sync. */
+        /** Opens the file for direct, synchronous writes that bypass the page cache. */
         static FileDescriptor of(Path path) throws IOException {
             IoHandler ring = ring();
             try {
@@ -166,7 +166,7 @@ public final class IoUringDiskIo implements AsyncDiskIo {
                         .newHandler(new Here(Thread.currentThread()));
                 ring.initialize();
                 return ring;
-            } catch (RuntimeException e) { // as where the process may open no more files
+            } catch (RuntimeException e) { // For example, the process is out of file descriptors.
                 throw new IOException("cannot create an io_uring instance to open the file", e);
             }
         }
@@ -181,14 +181,14 @@ public final class IoUringDiskIo implements AsyncDiskIo {
                     ring.run(UNTIL_IT_ENDS);
                 }
                 return opened;
-            } catch (Exception e) { // the ring's
+            } catch (Exception e) { // Thrown by the ring.
                 throw new IOException("cannot open " + path, e);
             } finally {
-                Reference.reachabilityFence(text); // until the kernel has read it
+                Reference.reachabilityFence(text); // Keep the buffer alive until the kernel has read it.
             }
         }
 
-        /** The name as it is on the disk, in whatever encoding; only its URI has these bytes. */
+        /** Returns the raw on-disk bytes of the path, in any encoding. Only the path's URI exposes them. */
         private static byte[] bytes(Path path) {
             String uri = path.toUri().getRawPath();
             return URLDecoder.decode(uri.replace("+", "%2B"), StandardCharsets.ISO_8859_1)
@@ -202,10 +202,10 @@ public final class IoUringDiskIo implements AsyncDiskIo {
 
         @Override
         public void close() {
-            // the ring is closed by who has opened it
+            // The ring is closed by its creator.
         }
 
-        /** The ring serves the thread that opens the file. */
+        /** Binds the ring to the thread that opens the file. */
         private record Here(Thread thread) implements ThreadAwareExecutor {
             @Override
             public boolean isExecutorThread(Thread one) {
@@ -231,17 +231,17 @@ public final class IoUringDiskIo implements AsyncDiskIo {
 
             @Override
             public long deadlineNanos() {
-                return -1; // none
+                return -1;
             }
         };
     }
 
     /**
-     * Has Linux write to disk while an event loop goes on, by the io_uring that the loop's sockets use too. On the
-     * loop's thread alone; one write at a time.
+     * Submits asynchronous disk writes on the io_uring that the event loop also uses for its sockets. Confined to the
+     * event loop; supports one write at a time.
      */
     private static final class DiskRing implements IoUringIoHandle {
-        /** As linux/io_uring.h has it. */
+        /** Opcode from linux/io_uring.h. */
         private static final byte WRITE = 23;
 
         private @Nullable IntConsumer waiting;
@@ -287,7 +287,7 @@ public final class IoUringDiskIo implements AsyncDiskIo {
 
         @Override
         public void close() {
-            // the loop's ring stays open
+            // The event loop's ring stays open.
         }
     }
 }

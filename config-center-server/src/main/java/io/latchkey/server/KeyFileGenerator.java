@@ -8,16 +8,16 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.Base64;
 
-/** Makes keys that nobody can guess, in files that only their owner can read. */
+/** Generates random keys in files that only their owner can read. */
 public final class KeyFileGenerator {
     private static final int RANDOM_BYTES = 32;
 
     private KeyFileGenerator() {}
 
     /**
-     * Writes to a file with another name first, so that who dies here leaves no half of a key.
+     * Writes a new key through a temporary file, so that a crash never leaves a partial key.
      *
-     * @param prefix tells what kind of key it is
+     * @param prefix identifies the kind of key
      */
     public static void write(Path file, String prefix) throws IOException {
         byte[] random = new byte[RANDOM_BYTES];
@@ -25,7 +25,7 @@ public final class KeyFileGenerator {
         String text = prefix + Base64.getUrlEncoder().withoutPadding().encodeToString(random);
         Path fresh = file.resolveSibling(file.getFileName() + ".new");
         RetryingFileOps.delete(fresh);
-        // while the file is still empty, since others may be able to read the directory
+        // Restrict permissions while the file is still empty, because the directory may be world-readable.
         Files.createFile(fresh, FilePermissions.of(fresh, "rw-------"));
         Files.writeString(fresh, text + "\n");
         RetryingFileOps.move(fresh, file);

@@ -9,22 +9,25 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The clients of this server by their sessions, as its peers hear of them. There may be very many, so no event loop
- * counts them.
+ * Tracks this server's clients by session, for gossip to its peers. The list can be very large, so it is never built on
+ * an event loop.
  */
 final class LocalSessionPresence {
     private static final Logger LOG = LoggerFactory.getLogger(LocalSessionPresence.class);
     private static final long LOOK_MS = 1_000;
 
     private volatile Map<Long, Present> now = Map.of();
-    private long seen; // of the server's changes
+    private long seen; // The server's change count at the last refresh.
 
-    /** As of a moment ago; the same map as long as nobody comes, goes or signs in. Any thread. */
+    /**
+     * Returns a recent snapshot. The same instance is returned until a client connects, disconnects or authenticates.
+     * Thread-safe.
+     */
     Map<Long, Present> now() {
         return now;
     }
 
-    /** From now on, as long as the calling verticle is deployed. */
+    /** Starts tracking the server's clients, for as long as the calling verticle is deployed. */
     void of(ZkServer server, Vertx vertx) {
         vertx.setPeriodic(LOOK_MS, timer -> {
             long changes = server.sessionChanges();

@@ -17,16 +17,18 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
 /**
- * What is logged and how: one line per event, on standard error, since standard output belongs to the results of
- * commands. Logback finds this class as a service. To read the same from a file would make the start of an empty server
- * longer by a tenth.
+ * Configures Logback to write one line per event to standard error, leaving standard output for command results.
+ * Logback loads this class as a service. Reading the same configuration from a file would add about 10% to the startup
+ * time of an empty server.
  *
- * <p>A {@code logback.xml} on the class path, or {@code -Dlogback.configurationFile=FILE}, replaces it, and so does any
- * other service of this kind.
+ * <p>A {@code logback.xml} on the class path, {@code -Dlogback.configurationFile=FILE} or any other configurator
+ * service takes precedence.
  */
-@ConfiguratorRank(ConfiguratorRank.NOMINAL + 1) // just before Logback looks for files itself
+@ConfiguratorRank(ConfiguratorRank.NOMINAL + 1) // Runs just before Logback's own search for configuration files.
 public final class LogSetup extends ContextAwareBase implements Configurator {
-    /** Netty's errors repeat in hex what they could not read, and that may be a request with a password. */
+    /**
+     * Strips the hex dumps from Netty's errors, because the unreadable input may be a request that contains a password.
+     */
     private static final String WITHOUT_BYTES = "{'(record|bytes): [0-9A-Fa-f]+', '$1'}";
 
     private static final String PATTERN = "%d{yyyy-MM-dd HH:mm:ss.SSS} %-5level %logger{0}"
@@ -41,23 +43,24 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
             Level.INFO,
             "io.latchkey.client",
             Level.WARN,
-            "net.openhft.affinity", // affinity of threads is not used, and its library is missing
+            "net.openhft.affinity", // Thread affinity is not used, and its library is absent.
             Level.ERROR,
-            "io.netty.util.internal.MacAddressUtil", // a machine without a network card, which does no harm
+            "io.netty.util.internal.MacAddressUtil", // Warns about hosts without a network interface, which is
+                                                     // harmless.
             Level.ERROR,
-            "io.netty.channel.DefaultChannelPipeline", // connections that fail, which we tell of in our own words
+            "io.netty.channel.DefaultChannelPipeline", // Reports failed connections, which the server logs itself.
             Level.ERROR,
-            "io.netty.bootstrap.ServerBootstrap", // connections that come in while the last ones are closed
+            "io.netty.bootstrap.ServerBootstrap", // Reports connections that arrive during shutdown.
             Level.ERROR);
 
     private final ClassLoader classes;
 
-    /** Logback calls it. */
+    /** Called by Logback. */
     public LogSetup() {
         this(LogSetup.class.getClassLoader());
     }
 
-    /** @param classes where a {@code logback.xml} would be */
+    /** @param classes the class loader to search for {@code logback.xml} */
     LogSetup(ClassLoader classes) {
         this.classes = classes;
     }

@@ -5,20 +5,21 @@ import io.vertx.core.spi.JsonFactory;
 import io.vertx.core.spi.json.JsonCodec;
 
 /**
- * How Vert.x reads and writes JSON in this program: without the mapping of classes to JSON. The server does not use
- * that mapping, which would load some five hundred classes at the start. Vert.x finds this class as a service in
- * {@code latchkey.jar}. The plain jar does not declare the service, since it would change Vert.x for the whole
- * application around.
+ * A Vert.x JSON factory without data binding, which the server does not use and which would load about 500 classes at
+ * startup.
+ *
+ * <p>Vert.x loads this class as a service from {@code latchkey.jar}. The plain jar does not declare the service,
+ * because that would affect Vert.x throughout an embedding application.
  */
 public final class MinimalJsonFactory implements JsonFactory {
     private final JsonCodec codec = new JacksonCodec();
 
-    /** Vert.x calls it. */
+    /** Called by Vert.x. */
     public MinimalJsonFactory() {}
 
     @Override
     public int order() {
-        return 0; // before Vert.x's own, which is the last
+        return 0; // Takes precedence over the built-in factory, which comes last.
     }
 
     @Override

@@ -52,16 +52,16 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Derives from the configuration of a node what each of its parts needs to know. */
+/** Derives the configuration of each component from the node's configuration. */
 final class NodeComponentFactory {
     private static final int DISCOVERY_LIMIT_MS = 1_000;
 
-    /** Some times the length of an election and what follows it. */
+    /** A few times the duration of an election and the synchronization that follows it. */
     private static final int ELECTION_GRACE_MS_MAX = 2_000;
 
     /**
-     * Limits for small disks, such as the 256 MiB that a claim in a cluster often has: the usual limits would leave no
-     * room for data.
+     * Scales the limits for small disks, such as the 256 MiB common for a Kubernetes volume claim, where the default
+     * limits would leave no space for data.
      */
     private static final int FREE_PARTS = 10;
 
@@ -133,7 +133,7 @@ final class NodeComponentFactory {
                         settings.get(Settings.ENGINE_SNAPSHOT_SEND_BYTES_PER_SECOND)));
     }
 
-    /** Null for a server that is alone. */
+    /** Returns null for a standalone server. */
     @Nullable
     PeerConfig peers() {
         PeerConfig peers = config.peers();
@@ -166,7 +166,7 @@ final class NodeComponentFactory {
         return members;
     }
 
-    /** Rounded up, so that nobody is given up too early. */
+    /** Converts to ticks, rounding up so that no timeout fires early. */
     private int ticks(int ms) {
         return Math.max(2, (ms + tickMs() - 1) / tickMs());
     }
@@ -175,7 +175,10 @@ final class NodeComponentFactory {
         return settings.get(Settings.ENGINE_TICK_MS);
     }
 
-    /** A client that is turned away after this time can still find another server before its session ends. */
+    /**
+     * Returns a grace period short enough that a client disconnected at its end can still reach another server before
+     * its session expires.
+     */
     private int electionGraceMs() {
         return Math.min(ELECTION_GRACE_MS_MAX, config.clients().minSessionTimeoutMs() / 3);
     }
@@ -190,7 +193,7 @@ final class NodeComponentFactory {
                 config.http().limits().streamsMax());
     }
 
-    /** Reads what HTTP needs of the data directory, which is already open, and the certificate. Blocks. */
+    /** Loads the HTTP server's files from the already open data directory, and its certificate. Blocks. */
     HttpConfig http() throws IOException {
         HttpConfig http = config.http();
         boolean own = http.adminKey() == null && settings.get(Settings.HTTP_ADMIN_KEY_REQUIRED);
@@ -199,14 +202,14 @@ final class NodeComponentFactory {
                 .withTls(tls == null ? null : ServerTls.load(tls));
     }
 
-    /** Reads the certificate of the port for clients that speak TLS; null if there is none. Blocks. */
+    /** Loads the certificate of the TLS client port, or returns null if there is no such port. Blocks. */
     @Nullable
     TlsPort clientTls() throws IOException {
         ServerConfig.ClientPort port = config.protection().clients();
         return port == null ? null : new TlsPort(port.address(), port.port(), ServerTls.load(port.tls()));
     }
 
-    /** The provider by which people may sign in; null for none. */
+    /** Returns the SSO provider, or null if none is configured. */
     @Nullable
     OidcProvider provider() {
         OidcConfig provider = config.protection().provider();
@@ -220,7 +223,7 @@ final class NodeComponentFactory {
                 config.protection().sasl());
     }
 
-    /** One line for the log, when everything is open. */
+    /** Returns the line to log once all ports are open. */
     String summary(int clientPort, int clientTlsPort, int httpPort, int nacosPort) {
         SortedSet<Integer> ids = new TreeSet<>(config.servers().keySet());
         ServerConfig.ClientPort port = config.protection().clients();
@@ -240,16 +243,16 @@ final class NodeComponentFactory {
     }
 
     /**
-     * The admin key of a server that was given none. The server makes the key at its first start and keeps it
-     * in its data directory, where only its own user can read it. So only somebody who could change the data anyway is
-     * an administrator.
+     * The admin key of a server that has none configured. It is generated on first start and stored in the data
+     * directory, readable only by the server's user, so only those who could modify the data anyway become
+     * administrators.
      */
     static final class OwnAdminKey {
         private static final String FILE = "admin.key";
 
         private OwnAdminKey() {}
 
-        /** @param dataDir exists and belongs to this server */
+        /** @param dataDir an existing directory that belongs to this server */
         static AdminKey in(Path dataDir) throws IOException {
             Path file = dataDir.toAbsolutePath().resolve(FILE);
             if (Files.notExists(file)) {
@@ -265,13 +268,16 @@ final class NodeComponentFactory {
         }
     }
 
-    /** How large the disk is that a directory is on, or will be on when it is made. */
+    /** Determines the size of the volume that holds a directory, or will hold it once created. */
     static final class Volume {
         private static final Logger log = LoggerFactory.getLogger(Volume.class);
 
         private Volume() {}
 
-        /** {@link Long#MAX_VALUE} if the file system does not tell, which is logged. */
+        /**
+         * Returns the size, or logs the failure and returns {@link Long#MAX_VALUE} if the file system does not report
+         * it.
+         */
         static long bytes(Path dir) {
             @Nullable File there = dir.toAbsolutePath().toFile();
             while (there != null && !there.exists()) {

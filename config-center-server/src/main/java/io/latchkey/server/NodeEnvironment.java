@@ -11,28 +11,28 @@ import io.vertx.core.Vertx;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** What a node runs on, but for the network: where its data lives, and what its time comes from. */
+/** The environment of a node, excluding the network: its storage and its clocks. */
 public interface NodeEnvironment {
-    /** Storage for one run of the node, which also closes it. Called on a thread that may block. */
+    /** Opens the storage for one run of the node, which closes it. Called on a thread that may block. */
     Storage open(DiskConfig config) throws IOException;
 
     /**
-     * Loads classes ahead that {@link #open} would take long for. Runs beside everything else, on another thread that
+     * Preloads classes that would slow down {@link #open}. Runs concurrently with startup, on a separate thread that
      * may block.
      */
     default void warmUp() {}
 
-    /** With the clocks of this computer, unless an implementation has others. */
+    /** Returns the engine's environment. Uses the system clocks by default. */
     default EngineEnvironment engineEnvironment(EngineConfig config, Storage storage, PeerTransport peers) {
         return EngineEnvironment.of(config, storage, peers);
     }
 
-    /** Event loops that write to the journal, if this machine has such; the node closes them. */
+    /** Returns the event loops that write to the journal, if the host supports this. The node closes them. */
     default Future<@Nullable IoUringDiskIo> diskLoops(Vertx vertx) {
         return Future.succeededFuture();
     }
 
-    /** This computer: data in the directories that the configuration names. */
+    /** Returns the local host's environment, which stores data in the configured directories. */
     static NodeEnvironment local() {
         return new NodeEnvironment() {
             @Override

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A process that is one node, until a signal or a failure ends it. */
+/** Runs one node as a process until a signal or a failure terminates it. */
 public final class NodeProcess {
     private static final Logger log = LoggerFactory.getLogger(NodeProcess.class);
     private static final long STOP_SECONDS = 8;
@@ -43,10 +43,10 @@ public final class NodeProcess {
     }
 
     /**
-     * Runs the node, and returns when the node has ended by itself. When a signal ends the process, the node is stopped
-     * in order, but this method does not return.
+     * Runs the node and returns when it has stopped. If a signal terminates the process, the node shuts down gracefully
+     * but this method does not return.
      *
-     * @return whether it ended in order, that is, because {@code end} completed
+     * @return whether the node stopped normally, because {@code end} completed
      */
     public boolean run(CompletableFuture<?> end) throws InterruptedException {
         Vertx vertx = vertx(config);
@@ -82,10 +82,10 @@ public final class NodeProcess {
     }
 
     /**
-     * Runs a node until {@code end} completes, and returns null then; or until a problem stops the node, and returns
-     * the problem.
+     * Runs a node until {@code end} completes or a fatal error stops it.
      *
-     * @throws ExecutionException if the node does not start, or does not stop
+     * @return the error, or null if {@code end} completed
+     * @throws ExecutionException if the node fails to start or to stop
      */
     private @Nullable Throwable live(Vertx vertx, NodeRun run, CompletableFuture<?> end)
             throws InterruptedException, ExecutionException {
@@ -126,7 +126,10 @@ public final class NodeProcess {
         return text;
     }
 
-    /** Java names the file that it can't open, and no reason. Mostly somebody has once started the server as root. */
+    /**
+     * Describes the file's owner, because Java reports no reason when it cannot open a file. The usual cause is that
+     * the server was once started as root.
+     */
     private static String owner(String file) {
         String owner;
         try {
@@ -138,7 +141,9 @@ public final class NodeProcess {
                 + "; the data directory must be owned by the user that runs the server: chown -R USER DIRECTORY";
     }
 
-    /** Vert.x for a node. Linux's io_uring costs less than its epoll, and both less than Java's selectors. */
+    /**
+     * Creates the node's Vert.x instance. Prefers io_uring to epoll, and both to Java's selectors, in order of cost.
+     */
     public static Vertx vertx(ServerConfig config) {
         return AcceptedConnections.vertx(
                 options(config),
@@ -148,10 +153,9 @@ public final class NodeProcess {
     }
 
     /**
-     * Vert.x serves neither files nor the class path here, so it needs no cache on disk.
+     * Disables the file cache, because Vert.x serves neither files nor class path resources here.
      *
-     * <p>Other servers may come back with new addresses. Name servers tell these by themselves; a hosts file has to be
-     * read again.
+     * <p>Peers may come back with new addresses. DNS reflects this automatically, but the hosts file must be reloaded.
      */
     private static VertxOptions options(ServerConfig config) {
         return new VertxOptions()
@@ -180,16 +184,15 @@ public final class NodeProcess {
     }
 
     /**
-     * A node may stop and start again inside its process. This is one such run: how it starts, and what it knows of the
-     * runs before.
+     * One run of a node, which may restart within its process: how it starts and what is known from earlier runs.
      *
-     * @param fromPeers whether its own data is set aside first, because a start from the disk has led to the same
-     *                  difference again
+     * @param fromPeers whether to quarantine the local data first, because a restart from disk reproduced the same
+     *     divergence
      */
     record NodeRun(PastDivergences past, boolean fromPeers) {
         static final NodeRun FIRST = new NodeRun(PastDivergences.NONE, false);
 
-        /** The next run; null if the node must not start again. */
+        /** Returns the next run, or null if the node must not restart. */
         @Nullable
         NodeRun next(RestartPolicy.Next how, Throwable problem) {
             PastDivergences more =

@@ -68,9 +68,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One node: storage, peers, engine, client port, watch over locks, HTTP, started in this order; when one does not
- * start, the ones before it are stopped again. Client port, watch and HTTP are verticles that this one deploys. So
- * Vert.x stops them first, then this one, which stops the rest. The links to peers live on the loop of this verticle.
+ * A single node. Starts storage, peers, the engine, the client port, the lock monitor and HTTP in that order, and stops
+ * the started components if a later one fails.
+ *
+ * <p>The client port, the lock monitor and HTTP are child verticles, so Vert.x stops them before this verticle stops
+ * the rest. Peer links run on this verticle's event loop.
  */
 public final class NodeVerticle extends VerticleBase {
     private static final Logger log = LoggerFactory.getLogger(NodeVerticle.class);
@@ -85,10 +87,10 @@ public final class NodeVerticle extends VerticleBase {
     private final ClusterCapacity room;
     private final FeatureLevels features;
     private final Consumer<Throwable> onFatal;
-    /** Closes those of storage, peers and engine that are open. */
+    /** Closes whichever of the storage, the peers and the engine are open. */
     private AutoCloseable close = () -> {};
 
-    /** Of ports that are open before HTTP, by the first word of their settings. */
+    /** Certificates of the ports that open before HTTP, keyed by settings prefix. */
     private final Map<String, ServerTls> certificates = new TreeMap<>();
 
     private @Nullable IoUringDiskIo diskLoops;
@@ -105,12 +107,12 @@ public final class NodeVerticle extends VerticleBase {
     private @Nullable LockMonitor locks;
     private @Nullable HttpApi http;
 
-    /** @param onFatal called at most once, from a thread of the engine, when the node had to stop serving for good */
+    /** @param onFatal called at most once, on an engine thread, when the node has permanently stopped serving */
     public NodeVerticle(ServerConfig config, Consumer<Throwable> onFatal) {
         this(config, NodeEnvironment.local(), onFatal);
     }
 
-    /** The same, on a machine that the caller gives. */
+    /** Creates a node that runs in the given environment. */
     public NodeVerticle(ServerConfig config, NodeEnvironment machine, Consumer<Throwable> onFatal) {
         this(config, machine, NodeRun.FIRST, onFatal);
     }
@@ -138,11 +140,12 @@ public final class NodeVerticle extends VerticleBase {
                 .compose(serving -> startHttp(serving).onSuccess(ignored -> startChores(serving)))
                 .onSuccess(ignored ->
                         log.info("{}", parts.summary(clientPort(), clientTlsPort(), httpPort(), nacosPort())))
-                .recover(problem -> stop().eventually(() -> warm) // or it would end on a closed Vert.x
+                .recover(problem -> stop().eventually(
+                                () -> warm) // Otherwise the warm-up would complete on a closed Vert.x instance.
                         .transform(ignored -> Future.failedFuture(problem)));
     }
 
-    /** Runs beside what follows, on another core. A failure shows when the journal is opened. */
+    /** Runs concurrently with the rest of startup. A failure surfaces when the journal is opened. */
     private Future<?> warmUp() {
         Callable<Void> loading = () -> {
             machine.warmUp();
@@ -152,7 +155,7 @@ public final class NodeVerticle extends VerticleBase {
                 .onFailure(e -> log.debug("cannot preload the journal classes; continuing", e));
     }
 
-    /** Before all else: to read much data takes long, and who does so is alive. */
+    /** Opens the health endpoint first, so that the server reports itself alive while it loads a large data set. */
     private Future<?> openHealth() {
         Integer port = config.settings().find(Settings.HTTP_HEALTH_PORT);
         if (port == null) {
@@ -162,7 +165,7 @@ public final class NodeVerticle extends VerticleBase {
                 .recover(e -> cannotListen("health checks", "0.0.0.0:" + port, "--http-health-port", e));
     }
 
-    /** Whether clients are served: after its start, a node still looks for a leader, or becomes it. */
+    /** Returns whether the node serves clients. After startup, it must first find a leader or be elected. */
     public boolean isReady() {
         ZabServer serving = engine;
         return clients != null && serving != null && serving.status().state().serving();
@@ -212,7 +215,7 @@ public final class NodeVerticle extends VerticleBase {
                 .compose(peers -> startEngine(storage, peers).onSuccess(engine -> peers.exchange(statuses(engine))));
     }
 
-    /** What servers tell each other beside their status. */
+    /** Returns the gossip that servers exchange in addition to their status. */
     private PeerGossip news() {
         PeerGossip clients = new PresenceGossip(
                 new DeliveryGossip(deliveries), Kind.SESSIONS, sessions, present::now, System::nanoTime);
@@ -227,7 +230,7 @@ public final class NodeVerticle extends VerticleBase {
         }
     }
 
-    /** From here on, storage and peers belong to the engine, which closes them with itself. */
+    /** Starts the engine, which takes ownership of the storage and the peers and closes them when it stops. */
     private Future<ZabServer> startEngine(Storage storage, PeerTransport peers) {
         return machine.diskLoops(vertx).compose(rings -> {
             diskLoops = rings;
@@ -253,7 +256,7 @@ public final class NodeVerticle extends VerticleBase {
         });
     }
 
-    /** Of a setting, whose danger lasts as long as this node. */
+    /** Warns about a dangerous setting, which stays in effect for the lifetime of this node. */
     private void warn(String danger) {
         attention.lasts(danger, danger);
         log.warn("{}", danger);
@@ -265,7 +268,7 @@ public final class NodeVerticle extends VerticleBase {
         return made;
     }
 
-    /** One object for all ports, so that it sees all sign-ins. */
+    /** Returns the checker shared by all ports, so that it sees every authentication attempt. */
     private PasswordChecker passwords() {
         PasswordChecker checker = passwordChecker == null
                 ? new PasswordChecker(vertx, config.settings().get(Settings.HTTP_PASSWORD_ROUNDS))
@@ -361,7 +364,7 @@ public final class NodeVerticle extends VerticleBase {
                         .recover(this::withoutHttp));
     }
 
-    /** What a server does beside its clients, once they are served. */
+    /** Starts the background tasks, once clients are being served. */
     private void startChores(ZabServer engine) {
         Path file = config.settings().find(Settings.HTTP_AUDIT_FILE);
         if (file != null) {
@@ -415,42 +418,42 @@ public final class NodeVerticle extends VerticleBase {
                 .eventually(() -> loops == null ? Future.succeededFuture() : loops.close());
     }
 
-    /** The engine, once it is made; null before. Any thread. */
+    /** Returns the engine, or null before it is created. Thread-safe. */
     public @Nullable ZabServer engine() {
         return engine;
     }
 
-    /** The port that clients without TLS connect to, once started; 0 if there is none. */
+    /** Returns the bound plaintext client port, or 0 if there is none. */
     public int clientPort() {
         return clients == null ? 0 : clients.port();
     }
 
-    /** The port of clients that speak TLS, once started; 0 if there is none. */
+    /** Returns the bound TLS client port, or 0 if there is none. */
     public int clientTlsPort() {
         return clients == null ? 0 : clients.tlsPort();
     }
 
-    /** The port of HTTP API and admin UI, once started; 0 if there is none. */
+    /** Returns the bound port of the HTTP API and admin UI, or 0 if there is none. */
     public int httpPort() {
         return http == null ? 0 : http.port();
     }
 
-    /** The port of Nacos' clients that speak gRPC, once started; 0 if there is none. */
+    /** Returns the bound gRPC port for Nacos clients, or 0 if there is none. */
     public int nacosPort() {
         return http == null ? 0 : http.nacosPort();
     }
 
-    /** Looks now and then for troubles of a node that none of its parts sees. */
+    /** Periodically checks for problems that no other component detects. */
     static final class SelfCheck {
         private static final int LOOK_MS = 5_000;
         private static final String DESCRIPTORS = "descriptors";
-        /** In the reason for which {@code latchkey restore --replace} sets data aside. */
+        /** Appears in the quarantine reason recorded by {@code latchkey restore --replace}. */
         private static final String REPLACED = "a backup was restored";
 
         private final Path dataDir;
         private final ActiveAlerts attention;
         private final @Nullable FileDescriptorBudget descriptors;
-        /** Whether the directory was ever seen: a machine without a disk has none. */
+        /** Whether the directory has ever existed. A diskless environment has none. */
         private volatile boolean seen;
 
         SelfCheck(Path dataDir, ActiveAlerts attention, @Nullable FileDescriptorBudget descriptors) {
@@ -459,7 +462,7 @@ public final class NodeVerticle extends VerticleBase {
             this.descriptors = descriptors;
         }
 
-        /** Tells {@code attention} what it finds, as long as the calling context lives. */
+        /** Reports findings to {@code attention} for as long as the calling context lives. */
         static void watch(Vertx vertx, Path dataDir, ActiveAlerts attention) {
             AcceptedConnections connections = AcceptedConnections.of(vertx);
             SelfCheck check = new SelfCheck(dataDir, attention, connections == null ? null : connections.descriptors());
@@ -493,7 +496,7 @@ public final class NodeVerticle extends VerticleBase {
             return null;
         }
 
-        /** What a server has set aside because it could not use it, not what people have replaced. */
+        /** Returns the data that the server quarantined as unusable, excluding data that an operator replaced. */
         static List<Path> damaged(Path dataDir) throws IOException {
             List<Path> damaged = new ArrayList<>();
             try (DirectoryStream<Path> all = Files.newDirectoryStream(dataDir, "damaged-*")) {

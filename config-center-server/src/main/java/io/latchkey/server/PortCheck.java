@@ -41,7 +41,7 @@ final class PortCheck {
     private static void probe(String purpose, String host, int port, String flag) throws IOException {
         InetSocketAddress address = new InetSocketAddress(host, Math.max(port, 0));
         if (port <= 0 || address.isUnresolved()) {
-            return; // the listener chooses a free port, or reports the unknown host
+            return; // The listener chooses a free port, or reports the unknown host.
         }
         try (SocketChannel socket = SocketChannel.open()) {
             socket.setOption(StandardSocketOptions.SO_REUSEADDR, true).bind(address);

@@ -15,7 +15,7 @@ import java.util.function.Consumer;
  * @param workingDirectory where relative paths start
  * @param relaunch the command that starts this program again, as another process; the program's arguments are added
  *                 behind it
- * @param onShutdown runs an action when the process is about to end, by a signal or by itself; the process waits for it
+ * @param onShutdown runs an action before the process exits, normally or on a signal; the process waits for it
  */
 public record ProcessContext(
         Map<String, String> environment,

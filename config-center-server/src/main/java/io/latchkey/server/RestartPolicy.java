@@ -3,19 +3,19 @@ package io.latchkey.server;
 import io.latchkey.zab.runtime.StateDivergenceException;
 
 /**
- * Decides what a node does after it had to stop. If its tree differs from the leader's, it may start again without an
- * operator. First it starts from its own disk: the journal is what was agreed, and the tree that is computed from it
- * again may be right. If that leads to the same difference, it takes its data from its peers. One thread.
+ * Decides whether a node restarts after a fatal error. A node whose tree diverges from the leader's may restart without
+ * an operator. It first restarts from its own disk, because the journal holds the agreed history and replaying it may
+ * yield the correct tree. If the same divergence recurs, it fetches the data from its peers. Not thread-safe.
  */
 final class RestartPolicy {
-    /** After more restarts than this, something else must be wrong: memory, a disk, or the program. */
+    /** More restarts than this indicate another fault, such as bad memory, a bad disk or a bug. */
     private static final int MAX = 10;
 
     enum Next {
-        /** The node must not start again. */
+        /** The node must not restart. */
         END,
         FROM_DISK,
-        /** Its own data is set aside first. */
+        /** The node quarantines its own data before restarting. */
         FROM_PEERS
     }
 
@@ -24,7 +24,7 @@ final class RestartPolicy {
     private int atSameZxid;
     private long lastZxid;
 
-    /** @param alone whether there are no other servers, from which this one could get its data */
+    /** @param alone whether the server is standalone, with no peers to fetch data from */
     RestartPolicy(boolean alone) {
         this.alone = alone;
     }

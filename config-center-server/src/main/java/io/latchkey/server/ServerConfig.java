@@ -42,14 +42,14 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All that one server needs to know, checked as a whole. Made once, before anything starts.
+ * The complete, validated configuration of one server. Built once, before anything starts.
  *
- * @param settings as they were given, for whoever needs no more than that
- * @param servers the servers of the ensemble at its beginning, this one among them
- * @param http without what only a server that starts can read: its own key, and certificates
- * @param httpOptional whether the server runs without HTTP when the port is busy, because nobody has asked for this
- *                     port
- * @param peers null for a server that no other can reach
+ * @param settings the resolved settings, for components that need nothing more
+ * @param servers the initial cluster members, including this server
+ * @param http the HTTP configuration, without the admin key and certificates, which are loaded at startup
+ * @param httpOptional whether the server runs without HTTP if the port is busy, because the port was not explicitly
+ *     configured
+ * @param peers null if the server has no peer port
  */
 public record ServerConfig(
         ResolvedSettings settings,
@@ -60,13 +60,13 @@ public record ServerConfig(
         @Nullable PeerConfig peers,
         Protection protection) {
     /**
-     * What is encrypted, except the links between servers, and who is let in.
+     * The encryption and authentication settings, excluding those of peer links.
      *
-     * @param http null: HTTP API and admin UI in clear text
-     * @param clients null: no port for clients that speak TLS
-     * @param collector gets each record of the audit trail by syslog; null for none
-     * @param provider the provider by which people may sign in; null for none
-     * @param sasl who signs in by SASL at the client port beside users
+     * @param http null if the HTTP API and admin UI use plaintext
+     * @param clients null if there is no TLS client port
+     * @param collector the syslog collector that receives every audit record, or null
+     * @param provider the SSO provider, or null
+     * @param sasl the SASL accounts of the client port, in addition to regular users
      */
     public record Protection(
             ServerTls.@Nullable Config http,
@@ -75,10 +75,10 @@ public record ServerConfig(
             @Nullable OidcConfig provider,
             SaslUsers sasl) {}
 
-    /** A port of the client protocol under TLS. */
+    /** A TLS port for the client protocol. */
     public record ClientPort(String address, int port, ServerTls.Config tls) {}
 
-    /** @throws ConfigException if values that are right by themselves contradict each other */
+    /** @throws ConfigException if individually valid values conflict */
     public static ServerConfig of(ResolvedSettings settings) throws ConfigException {
         return new ServerConfigReader(new SettingsValidator(settings, new ArrayList<>()), MemoryBudget.ofProcess())
                 .read();
@@ -101,12 +101,12 @@ public record ServerConfig(
         return settings.get(Settings.IGNORE_ZOOKEEPER);
     }
 
-    /** Makes a {@link ServerConfig} from settings, and checks the rules that concern several settings. */
+    /** Builds a {@link ServerConfig} from settings and validates the rules that span several settings. */
     private record ServerConfigReader(SettingsValidator settings, MemoryBudget memory) {
-        /** More loops than this would only wait for the engine. */
+        /** Additional event loops would only wait for the engine. */
         private static final int EVENT_LOOPS_USUAL_MAX = 8;
 
-        /** Clients of Nacos add it to the port that they are given. */
+        /** The offset that Nacos clients add to their configured port. */
         private static final int NACOS_PORTS_APART = 1_000;
 
         private static final int PORT_MAX = 65_535;
@@ -138,7 +138,7 @@ public record ServerConfig(
                     protection);
         }
 
-        /** For a server that is alone: only itself, at an address that nobody dials. */
+        /** Returns the initial members. A standalone server lists only itself, at an address that is never dialed. */
         private SortedMap<Integer, MemberSpec> servers(int id) {
             SortedMap<Integer, MemberSpec> servers = settings.find(Settings.PEERS_SERVERS);
             if (servers != null) {
@@ -193,7 +193,7 @@ public record ServerConfig(
                     othersOfConf());
         }
 
-        /** What the client port tells of the rest of this server. */
+        /** Returns the settings of other components that the client port reports. */
         private Map<String, String> othersOfConf() {
             Path dataDir = settings.get(Settings.DATA_DIR);
             Path logDir = settings.find(Settings.LOG_DIR);
@@ -234,7 +234,10 @@ public record ServerConfig(
                     clusters);
         }
 
-        /** As long as there are no users, everybody who reaches HTTP may read and write everything. */
+        /**
+         * Validates the HTTP bind address. Until a user exists, any client that reaches HTTP can read and write
+         * everything.
+         */
         private void checkHttpAddress() {
             String address = settings.get(Settings.HTTP_ADDRESS);
             if (settings.get(Settings.HTTP_ENABLED)
@@ -250,7 +253,7 @@ public record ServerConfig(
             }
         }
 
-        /** People's passwords pass this way. */
+        /** Reads the remote clusters. User passwords are forwarded to them. */
         private RemoteClusters otherClusters() {
             SortedMap<String, URI> addresses = settings.find(Settings.HTTP_OTHER_CLUSTERS);
             Path authority = settings.find(Settings.HTTP_OTHER_CLUSTERS_AUTHORITY);
@@ -316,8 +319,8 @@ public record ServerConfig(
         }
 
         /**
-         * @param peers null for a server that no other can reach
-         * @param tls the port for clients that speak TLS; null for none
+         * @param peers null if the server has no peer port
+         * @param tls the TLS client port, or null
          */
         private void checkPorts(
                 CompatConfig centers, @Nullable PeerConfig peers, ServerConfig.@Nullable ClientPort tls) {
@@ -349,7 +352,7 @@ public record ServerConfig(
             });
         }
 
-        /** @param port null for none, 0 for any that is free */
+        /** @param port null for none, or 0 for any free port */
         private static void add(
                 Map<Setting<?>, PeerAddress> open, Setting<?> named, String host, @Nullable Integer port) {
             if (port != null && port != 0) {
@@ -357,7 +360,7 @@ public record ServerConfig(
             }
         }
 
-        /** Two addresses of a machine may have the same port each. */
+        /** Returns whether the addresses conflict. Distinct addresses of one host may use the same port. */
         private static boolean overlap(String host, PeerAddress other) {
             return other.host().equals(host) || other.wildcard() || new PeerAddress(host, 1).wildcard();
         }
@@ -369,8 +372,8 @@ public record ServerConfig(
         }
 
         /**
-         * Fewer loops than processors. The log and the system need processors too. And when one loop hands something to
-         * another, it has to wake that loop, which costs more than most of a loop's work.
+         * Returns fewer event loops than CPUs. The log thread and the OS also need CPU time, and a handoff between
+         * loops requires a wakeup, which costs more than most of a loop's work.
          */
         private int eventLoops() {
             Integer asked = settings.find(Settings.ENGINE_EVENT_LOOPS);
@@ -380,9 +383,9 @@ public record ServerConfig(
         }
     }
 
-    /** Reads the part of a {@link ServerConfig} that is about peers. */
+    /** Reads the peer settings of a {@link ServerConfig}. */
     private record PeerConfigReader(SettingsValidator settings) {
-        /** Null for a server that has no peers, and when there are problems. */
+        /** Returns null if the server has no peers or the settings are invalid. */
         @Nullable
         PeerConfig read(int id) {
             Map<Integer, MemberSpec> entries = settings.find(Settings.PEERS_SERVERS);
@@ -403,11 +406,11 @@ public record ServerConfig(
             String bind = given == null ? self.host() : given;
             int found = settings.problems().size();
             PeerCredentials trust = trust();
-            boolean broken =
-                    settings.problems().size() > found; // then nobody can tell whether the credentials would be enough
+            boolean broken = settings.problems().size()
+                    > found; // In that case it is unknown whether the credentials would suffice.
             String stranger = strangersPlace(servers, bind, trust);
             if (servers.size() == 1 && stranger != null) {
-                // the server is alone and stays so, and nobody should reach a peer port that asks for no proof
+                // The server stays standalone, and an unauthenticated peer port must not be reachable.
                 return null;
             }
             if (stranger != null && !broken) {
@@ -436,8 +439,8 @@ public record ServerConfig(
         }
 
         /**
-         * The first address for which {@code trust} is not enough, as the beginning of a sentence; null if there is
-         * none.
+         * Returns the first address for which {@code trust} is insufficient, phrased as the start of a sentence, or
+         * null if there is none.
          */
         private @Nullable String strangersPlace(Map<Integer, PeerAddress> servers, String bind, PeerCredentials trust) {
             String place = settings.placeOf(Settings.PEERS_SERVERS);

@@ -12,9 +12,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Settings whose values are right by themselves, and what is wrong with them together.
+ * Individually valid settings, and the problems found when they are validated together.
  *
- * @param problems gets a line for each; no line repeats a secret
+ * @param problems collects one line per problem; lines never contain secrets
  */
 record SettingsValidator(ResolvedSettings settings, List<String> problems) {
     private static final int SECRET_CHARS_MIN = 16;
@@ -27,20 +27,20 @@ record SettingsValidator(ResolvedSettings settings, List<String> problems) {
         return settings.find(setting);
     }
 
-    /** Where a value comes from, to begin a problem with. */
+    /** Returns the source of a setting's value, as the prefix of an error message. */
     String placeOf(Setting<?> setting) {
         return settings.placeOf(setting);
     }
 
-    /** @param what is wrong with a setting, or with its value beside another's */
+    /** @param what the problem with the setting, or its conflict with another setting */
     void problem(Setting<?> setting, String what) {
         problems.add(placeOf(setting) + ": " + what);
     }
 
     /**
-     * A secret that is given as text or in a file, which can be kept from other users of the machine. Null if it is not
-     * set, or can't be read. With a byte-order mark, if the file has one: the secret of a cluster must not change while
-     * its servers are upgraded one by one.
+     * Returns a secret given inline or in a file, which can be hidden from other users of the host, or null if it is
+     * unset or unreadable. A byte-order mark is preserved, because a cluster secret must not change during a rolling
+     * upgrade.
      */
     @Nullable
     String secret(Setting<String> itself, Setting<Path> inFile) {
@@ -60,12 +60,12 @@ record SettingsValidator(ResolvedSettings settings, List<String> problems) {
         return text;
     }
 
-    /** The text of a file without the byte-order mark that some editors put before it. */
+    /** Strips the byte-order mark that some editors prepend. */
     static String withoutMark(String text) {
         return text.startsWith("\uFEFF") ? text.substring(1) : text;
     }
 
-    /** A password of somebody else's choice. If it is given in both ways, the text counts. */
+    /** Returns an externally chosen password. The inline value takes precedence over the file. */
     @Nullable
     String password(Setting<String> itself, Setting<Path> inFile) {
         String given = find(itself);
@@ -86,7 +86,7 @@ record SettingsValidator(ResolvedSettings settings, List<String> problems) {
         }
     }
 
-    /** Null if there is none. */
+    /** Returns null if no certificate is configured. */
     @Nullable
     KeyStoreSource certificate(Settings.Certificate files) {
         Path file = find(files.file());
@@ -95,7 +95,7 @@ record SettingsValidator(ResolvedSettings settings, List<String> problems) {
                 : new KeyStoreSource(file, find(files.key()), password(files.password(), files.passwordFile()));
     }
 
-    /** Null if there is none. */
+    /** Returns null if no CA is configured. */
     @Nullable
     KeyStoreSource authority(Settings.Authority files) {
         Path file = find(files.file());

@@ -22,7 +22,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Which ports speak TLS, and with what. */
+/** Reads the TLS configuration of each port. */
 record TlsConfigReader(SettingsValidator settings) {
     private static final Pattern TENANT = Pattern.compile("(?i)[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
 
@@ -54,7 +54,7 @@ record TlsConfigReader(SettingsValidator settings) {
         }
     }
 
-    /** Clients need not show a certificate, since browsers usually have none. */
+    /** Client certificates are optional on this port, because browsers usually have none. */
     private ServerTls.Config httpPort(KeyStoreSource certificate) {
         KeyStoreSource authority = settings.authority(Settings.HTTP_TLS_AUTHORITY);
         ClientAuth auth = authority == null ? ClientAuth.NONE : ClientAuth.REQUEST;
@@ -63,7 +63,7 @@ record TlsConfigReader(SettingsValidator settings) {
         return new ServerTls.Config(certificate, authority, check, auth, userName());
     }
 
-    /** Lists of revoked certificates, of which only the authorities' own count. */
+    /** Returns the CRL file. Only CRLs issued by the configured CAs apply. */
     private @Nullable Path revoked(Setting<Path> lists, @Nullable KeyStoreSource authority, String missing) {
         Path found = settings.find(lists);
         if (found != null && authority == null) {
@@ -140,7 +140,7 @@ record TlsConfigReader(SettingsValidator settings) {
         return tenants;
     }
 
-    /** Separated by spaces, as the provider wants them; people also write commas. */
+    /** Returns the scopes separated by spaces, as the provider requires. Commas are also accepted as input. */
     private @Nullable String scopes() {
         String given = settings.find(Settings.HTTP_OIDC_SCOPES);
         return given == null ? null : given.strip().replaceAll("[\\s,]+", " ");

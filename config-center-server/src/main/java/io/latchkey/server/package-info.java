@@ -1,4 +1,4 @@
-/** The server as a whole: its configuration, and the order in which its parts start and stop. */
+/** Server configuration, and the startup and shutdown order of its components. */
 @NullMarked
 package io.latchkey.server;
 

@@ -147,7 +147,7 @@ public final class AccessCommand extends CommandGroup {
             }
             AnonymousAccessPolicy port = port();
             NamelessClients clients = clients();
-            if (!asJson()) { // before the question
+            if (!asJson()) { // Print this before the confirmation prompt.
                 clients.lines().forEach(out()::println);
                 out().flush();
                 clients.missing().ifPresent(this::say);
@@ -173,7 +173,7 @@ public final class AccessCommand extends CommandGroup {
                     : "the client port already requires authentication";
         }
 
-        /** First keeps the rules: if only this step is done, the port is as it was. */
+        /** Saves the rules first, so that the port is unchanged if only that step completes. */
         private void shut(AnonymousAccessPolicy port) throws InterruptedException {
             try {
                 put(AnonymousAccessPolicy.KEPT, port.rules());
@@ -231,11 +231,11 @@ public final class AccessCommand extends CommandGroup {
             return new Answer(port.json().put("changed", changed), text);
         }
 
-        /** First opens the port: if only this step is done, it is as before, and the kept rules do no harm. */
+        /** Opens the port first. If only that step completes, the port is restored and the saved rules are harmless. */
         private void open(List<String> rules) throws InterruptedException {
             try {
                 if (AnonymousAccessPolicy.areThoseOfTheStart(rules)) {
-                    remove(Role.ANONYMOUS); // as if nobody had ever changed it
+                    remove(Role.ANONYMOUS); // Restore the built-in default.
                 } else {
                     put(Role.ANONYMOUS, rules);
                 }
@@ -250,7 +250,7 @@ public final class AccessCommand extends CommandGroup {
         }
     }
 
-    /** Shared by the commands that show, shut and open the client port for those who have not signed in. */
+    /** The base of the commands that show, close and open the client port for unauthenticated clients. */
     private abstract static class ClientPortCommand extends AdminCommand {
         static final String NO_USERS =
                 "authentication is disabled on all ports because no users exist; create the first with: latchkey"
@@ -266,7 +266,7 @@ public final class AccessCommand extends CommandGroup {
             return AnonymousAccessPolicy.of(ask(ROLES));
         }
 
-        /** Asks each server that was named; one that does not answer is told, and counts as not asked. */
+        /** Queries each listed server. One that does not respond is reported and counted as not queried. */
         final NamelessClients clients() throws InterruptedException {
             NamelessClients clients = new NamelessClients();
             CliException trouble = null;
@@ -287,12 +287,12 @@ public final class AccessCommand extends CommandGroup {
             return clients;
         }
 
-        /** Nobody takes a list for complete that is not. */
+        /** Adds a note if the list is incomplete. */
         final Answer noting(NamelessClients clients, Answer answer) {
             return asJson() ? answer : answer.noting(clients.missing());
         }
 
-        /** Gives a role these rules. */
+        /** Sets a role's rules. */
         final void put(String role, List<String> rules) throws InterruptedException {
             send("PUT", ROLES + "/" + role, Map.of("rules", rules));
         }
@@ -301,7 +301,7 @@ public final class AccessCommand extends CommandGroup {
             send("DELETE", ROLES + "/" + role, null);
         }
 
-        /** Why a step was refused, with what was reached and what is missing. */
+        /** Describes a rejected step, including the progress so far and what remains. */
         static CliException refused(String state, CliException why) {
             return new CliException(
                     why.exitCode(),
@@ -314,13 +314,13 @@ public final class AccessCommand extends CommandGroup {
     }
 
     /**
-     * Who is connected to the client port without having signed in. Each server knows that of its own connections only,
-     * so each has to be asked.
+     * The unauthenticated clients of the client port. Each server knows only its own connections, so all must be
+     * queried.
      */
     private static final class NamelessClients {
         private static final int HOLDS_SHOWN = 3;
 
-        /** As the command tells them. */
+        /** The clients in the command's output format. */
         private final ArrayNode clients = ApiClient.JSON.createArrayNode();
 
         private final SortedSet<Integer> members = new TreeSet<>();
@@ -329,7 +329,7 @@ public final class AccessCommand extends CommandGroup {
         private final Set<String> connected = new HashSet<>();
         private long untold;
 
-        /** Adds what one server says; a server that has two addresses counts once. */
+        /** Adds one server's response. A server with two addresses is counted once. */
         void add(JsonNode cluster, JsonNode answer) {
             for (JsonNode server : cluster.path("servers")) {
                 if (!server.path("kind").asText().equals("NONE")) {
@@ -378,7 +378,9 @@ public final class AccessCommand extends CommandGroup {
             List<String> lines = new ArrayList<>(Table.of("SERVER=serverId, ADDRESS, SESSION, HOLDS")
                     .with(
                             "ADDRESS",
-                            client -> client.path("address").asText().replaceFirst("^/", "")) // as ZooKeeper has it
+                            client -> client.path("address")
+                                    .asText()
+                                    .replaceFirst("^/", "")) // Strip ZooKeeper's leading slash.
                     .with("HOLDS", NamelessClients::holds)
                     .rows(clients)
                     .lines());
@@ -386,7 +388,7 @@ public final class AccessCommand extends CommandGroup {
             return lines;
         }
 
-        /** What this list can't show. */
+        /** Describes what the list is missing. */
         Optional<String> missing() {
             List<String> missing = new ArrayList<>();
             if (!notAsked().isEmpty()) {

@@ -9,16 +9,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the client port allows to those who have not signed in. While it is shut, a role that nobody has keeps the rules
- * of before, so that people can see them.
+ * The permissions of unauthenticated clients on the client port. While the port is closed, an unassigned role stores
+ * the previous rules, where operators can see them.
  *
- * @param rules of the role {@code anonymous}
- * @param kept  the rules of before; null if there are none
+ * @param rules the rules of the {@code anonymous} role
+ * @param kept the previous rules, or null
  */
 record AnonymousAccessPolicy(List<String> rules, @Nullable List<String> kept) {
     static final String KEPT = "anonymous-when-open";
 
-    /** Each lets its holders change everything of a kind. */
+    /** Rules that allow changing all resources of a type. */
     private static final List<String> WIDE = List.of("write config:", "write path:/");
 
     static AnonymousAccessPolicy of(JsonNode roles) {
@@ -40,24 +40,24 @@ record AnonymousAccessPolicy(List<String> rules, @Nullable List<String> kept) {
         return !rules.isEmpty();
     }
 
-    /** Whether strangers may change all configuration, or all other znodes. */
+    /** Returns whether unauthenticated clients may change all configuration or all other znodes. */
     boolean isWideOpen() {
         return rules.stream().anyMatch(WIDE::contains);
     }
 
-    /** Whether these are the rules that the role has until somebody changes it. */
+    /** Returns whether these are the role's default rules. */
     static boolean areThoseOfTheStart(List<String> rules) {
         return rules.equals(Role.FREE.rules().stream().map(Permission::toString).toList());
     }
 
-    /** What these rules allow, for people. */
+    /** Describes what the rules allow. */
     static String inWords(List<String> rules) {
         return areThoseOfTheStart(rules)
                 ? "read and write all configuration and znodes, and acquire any lock"
                 : String.join(", ", rules);
     }
 
-    /** What people should know as long as the port is wide open. */
+    /** Returns the warning to show while the port is wide open. */
     String warning(String api) {
         return "the client port is still open: unauthenticated clients can " + inWords(rules)
                 + "; to list them and require authentication, run: latchkey access close --api " + api;

@@ -115,19 +115,19 @@ public final class AuditCommand extends AdminCommand {
         return value == null ? "" : "&" + name + "=" + KeyName.encode(value);
     }
 
-    /** @param end whether a day without a time means its end */
+    /** @param end whether a date without a time means the end of that day */
     private long ms(String text, long now, boolean end) {
         try {
             return Math.max(0, now - new DurationConverter().convert(text).toMillis());
         } catch (TypeConversionException e) {
-            // no duration: then it is a time
+            // Not a duration, so parse it as a time.
         }
         String time = text.strip().replace(' ', 'T');
         ZoneId here = ZoneId.systemDefault();
         try {
             if (time.contains("T")) {
                 return DateTimeFormatter.ISO_DATE_TIME
-                        .withZone(here) // where the text has none
+                        .withZone(here) // Applies if the text has no zone.
                         .parse(time, Instant::from)
                         .toEpochMilli();
             }

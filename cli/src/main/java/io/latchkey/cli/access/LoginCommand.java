@@ -78,7 +78,7 @@ public final class LoginCommand extends ClientCommand {
         return ExitCode.OK;
     }
 
-    /** Makes a token. If the password is wrong, this is where it shows, and the server's message is enough. */
+    /** Creates a token. A wrong password surfaces here, and the server's message suffices. */
     private JsonNode makeToken(ApiClient client, JsonNode roles) throws InterruptedException {
         Map<String, Object> body = TokensCommand.CreateToken.body("login", roles, expires);
         body.put("personal", true);
@@ -113,12 +113,12 @@ public final class LoginCommand extends ClientCommand {
             return ExitCode.OK;
         }
 
-        /** Revokes a token. If it is not valid any more, that is good too. */
+        /** Revokes a token. It is not an error if the token is already invalid. */
         static void revoke(ApiClient client, String id) throws InterruptedException {
             try {
                 client.send("DELETE", AdminCommand.TOKENS + "/" + KeyName.encode(id), Map.of(), null);
             } catch (AccessDeniedException.SignInRequired e) {
-                return; // it has expired, or somebody else has revoked it
+                return; // It has expired or was already revoked.
             } catch (CliException e) {
                 if (e.exitCode() != ExitCode.NOT_FOUND) {
                     throw e;

@@ -76,7 +76,7 @@ public final class TokensCommand extends CommandGroup {
                                 + " its requests with it. Grants only read access to configuration.")
         private boolean apollo;
 
-        /** A time, or the word for none. */
+        /** Parses a duration, or the word for no expiry. */
         static final class Life implements ITypeConverter<Duration> {
             private static final Duration NEVER = ChronoUnit.FOREVER.getDuration();
 
@@ -107,7 +107,7 @@ public final class TokensCommand extends CommandGroup {
             return new Answer(token, token.path("token").asText());
         }
 
-        /** The body for the API. */
+        /** Builds the request body. */
         static Map<String, Object> body(String name, Object roles, @Nullable Duration expires) {
             Map<String, Object> body = new TreeMap<>(Map.of("name", name, "roles", roles));
             if (expires != null) {
@@ -172,7 +172,7 @@ public final class TokensCommand extends CommandGroup {
             return wishes.replaceFirst("&", "?");
         }
 
-        /** Servers know the day by UTC. */
+        /** Servers track days in UTC. */
         private static String day(JsonNode token) {
             long lastUsedMs = token.path("lastUsedMs").asLong();
             return lastUsedMs == 0

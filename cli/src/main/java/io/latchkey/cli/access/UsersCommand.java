@@ -54,7 +54,7 @@ public final class UsersCommand extends CommandGroup {
             "authentication is disabled because no users exist; create the first with: latchkey users add NAME"
                     + " --role admin";
 
-    /** The user of that name; a missing node if there is none. */
+    /** Returns the user with this name, or a missing node. */
     private static JsonNode named(String name, JsonNode answer) {
         return answer.path("users")
                 .valueStream()
@@ -63,7 +63,7 @@ public final class UsersCommand extends CommandGroup {
                 .orElse(MissingNode.getInstance());
     }
 
-    /** Tells a user's new password apart from the caller's own. */
+    /** The base of the user commands, which distinguish a user's new password from the caller's own. */
     private abstract static class OfUsers extends AdminCommand {
         OfUsers() {
             super(new ApiOptions(new CredentialOptions.ForOthers()));
@@ -263,7 +263,7 @@ public final class UsersCommand extends CommandGroup {
             }
             Map<String, Object> body = new HashMap<>();
             body.put("disabled", disable || (!enable && before.path("disabled").asBoolean()));
-            if (before.has("version")) { // servers of earlier releases have none
+            if (before.has("version")) { // Earlier releases have no version.
                 body.put("version", before.path("version"));
             }
             if (!roles.isEmpty()) {
@@ -317,7 +317,7 @@ public final class UsersCommand extends CommandGroup {
             if (confirmation.dryRun()) {
                 say("dry run; this would sign out " + name + (others.isEmpty() ? "" : ", " + others));
                 return Answer.NONE;
-            } else if (!others.isEmpty()) { // they may have been found by a name that two people have
+            } else if (!others.isEmpty()) { // They may have been matched by a name that two people share.
                 confirmation.require(
                         this,
                         "sign out " + name + " and the linked accounts " + others
@@ -336,9 +336,9 @@ public final class UsersCommand extends CommandGroup {
         }
     }
 
-    /** Where a user's new password comes from. */
+    /** The source of a user's new password. */
     private static final class NewPassword {
-        /** the longer name can't be confused with the option for one's own password */
+        /** The longer name avoids confusion with the option for the caller's own password. */
         @Option(
                 names = {"--password-file", "--new-password-file"},
                 paramLabel = "FILE",
@@ -361,9 +361,9 @@ public final class UsersCommand extends CommandGroup {
     }
 
     /**
-     * Tells which tokens go on that a user has made for applications, and how to end them.
+     * Describes the user's application tokens that remain valid, and how to revoke them.
      *
-     * @param user as the API tells it
+     * @param user the user as returned by the API
      */
     private static Optional<String> tokensLeft(JsonNode user) {
         JsonNode tokens = user.path("tokens");

@@ -1,4 +1,4 @@
-/** Commands for users, roles, tokens, and the record of who did what. */
+/** Commands for users, roles, tokens and the audit log. */
 @NullMarked
 package io.latchkey.cli.access;
 

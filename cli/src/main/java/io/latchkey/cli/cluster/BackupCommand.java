@@ -124,7 +124,7 @@ public final class BackupCommand extends PrintingCommand {
         }
     }
 
-    /** Writes it to standard output once it is known to be whole. */
+    /** Writes the backup to standard output once it has been verified. */
     private int pass() throws IOException, InterruptedException {
         if (asJson()) {
             throw misused("-o json cannot be combined with '-', which writes the backup to standard output");
@@ -173,21 +173,21 @@ public final class BackupCommand extends PrintingCommand {
     }
 
     /**
-     * Where a backup is saved: in a named file, or in a directory in which each backup gets a name of its own. The file
-     * gets its name only after it has been read back, and only its owner can read it.
+     * The destination of a backup: a named file, or a directory in which each backup gets a generated name. The file is
+     * renamed into place only after verification and is readable only by its owner.
      */
     private static final class BackupTarget {
         private static final DateTimeFormatter TIME =
                 DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
-        /** Backups that are sorted by name are also sorted by time. */
+        /** The name pattern, which sorts chronologically. */
         private static final String NAMES = "latchkey-[0-9]{8}T[0-9]{6}Z\\.backup";
-        /** The first bytes of every backup. */
+        /** The signature of every backup. */
         private static final String BEGINNING = "LKSN";
 
         final Path file;
         private final Path unfinished;
 
-        /** @throws IOException if the file exists and is no backup, or if there is no such directory */
+        /** @throws IOException if the file exists and is not a backup, or the directory does not exist */
         BackupTarget(Path named, Instant now) throws IOException {
             boolean folder = Files.isDirectory(named);
             file = (folder ? named.resolve("latchkey-" + TIME.format(now) + ".backup") : named).toAbsolutePath();
@@ -211,20 +211,21 @@ public final class BackupCommand extends PrintingCommand {
             return folder == null ? file : folder;
         }
 
-        /** Makes an empty file to write to. */
+        /** Creates an empty temporary file. */
         Path begin() throws IOException {
             try {
                 RetryingFileOps.delete(unfinished);
                 return Files.createFile(
-                        unfinished, FilePermissions.of(file, "rw-------")); // its rights are set before it has content
-            } catch (FileSystemException e) { // often without a word but the file's name
+                        unfinished,
+                        FilePermissions.of(file, "rw-------")); // Set the permissions before writing any content.
+            } catch (FileSystemException e) { // The message is often just the file name.
                 String why =
                         e instanceof NoSuchFileException ? "the file system does not allow it" : IoErrorMessages.why(e);
                 throw new IOException("cannot create a file in " + folder() + ": " + why, e);
             }
         }
 
-        /** Reads the backup back, makes it durable, and gives the file its name. */
+        /** Verifies and fsyncs the backup, and renames it into place. */
         DataTree finish() throws IOException {
             DataTree tree = Backup.read(unfinished);
             try (FileChannel channel = FileChannel.open(unfinished, StandardOpenOption.WRITE)) {
@@ -238,14 +239,14 @@ public final class BackupCommand extends PrintingCommand {
             try {
                 RetryingFileOps.delete(unfinished);
             } catch (IOException e) {
-                // the next backup deletes it
+                // The next backup deletes it.
             }
         }
 
         /**
-         * Deletes the oldest backups in the directory, but only those that this class has named.
+         * Deletes the oldest backups in the directory, considering only files that this class named.
          *
-         * @param newest how many to keep
+         * @param newest the number to retain
          * @return the deleted files
          */
         List<Path> keep(int newest) throws IOException {
@@ -263,7 +264,7 @@ public final class BackupCommand extends PrintingCommand {
         }
     }
 
-    /** Saves an answer in a file. It may be long and slow; it fails only when nothing comes for a minute. */
+    /** Saves a response to a file. The download may be large and slow, and fails only after a minute without data. */
     public static final class Download implements ApiClient.Exchange {
         private static final int LOOK_SECONDS = 5;
         private static final int QUIET_SECONDS = 60;
@@ -271,12 +272,12 @@ public final class BackupCommand extends PrintingCommand {
         private final Path file;
         private final Opener opener;
         private final Consumer<String> progress;
-        /** Why the file could not be written, at first. What comes after it is dropped. */
+        /** The first write failure. Data received after it is discarded. */
         private final AtomicReference<IOException> trouble = new AtomicReference<>();
 
         /**
-         * @param file an existing file; its content is replaced
-         * @param progress is told every few seconds how much has come
+         * @param file an existing file, whose content is replaced
+         * @param progress receives the downloaded size every few seconds
          */
         public Download(Path file, Opener opener, Consumer<String> progress) {
             this.file = file;
@@ -284,7 +285,7 @@ public final class BackupCommand extends PrintingCommand {
             this.progress = progress;
         }
 
-        /** Saves only an answer with status 200. The text of an error is returned instead. */
+        /** Saves only a response with status 200. An error body is returned instead. */
         @Override
         public HttpResponse<String> send(HttpClient http, HttpRequest.Builder request, Duration wait)
                 throws IOException, InterruptedException {
@@ -315,7 +316,7 @@ public final class BackupCommand extends PrintingCommand {
             }
         }
 
-        /** A disk that is full is no fault of the connection, and no other server can help. */
+        /** A full disk is not a connection failure, so retrying another server would not help. */
         private void throwIfNotWritten() {
             IOException e = trouble.get();
             if (e != null) {

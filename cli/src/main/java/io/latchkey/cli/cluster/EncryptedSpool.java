@@ -26,7 +26,7 @@ final class EncryptedSpool implements AutoCloseable {
     private final byte[] key = new byte[KEY_BYTES];
 
     EncryptedSpool() throws IOException {
-        path.toFile().deleteOnExit(); // also after Ctrl-C
+        path.toFile().deleteOnExit(); // Also covers Ctrl-C.
     }
 
     Path path() {

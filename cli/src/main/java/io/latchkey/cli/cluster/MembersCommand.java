@@ -118,15 +118,12 @@ public final class MembersCommand extends ApiCommand {
         protected Answer answer() throws InterruptedException {
             JsonNode seen = ask(PATH);
             requireMembers(seen);
-            // unless others have changed the members since
+            // Make the change conditional on the membership being unchanged.
             String version = "\"" + seen.path("version").asInt() + "\"";
             return told(send("POST", PATH, Map.of("If-Match", version), Map.of("remove", ids)));
         }
 
-        /**
-         * Refuses ids that are no members. Otherwise, somebody with a typing error could believe that a server may be
-         * switched off.
-         */
+        /** Rejects IDs that are not members, so that a typo cannot suggest that a server is safe to shut down. */
         private void requireMembers(JsonNode seen) {
             SortedSet<Integer> members = seen.path("members")
                     .valueStream()
@@ -167,14 +164,14 @@ public final class MembersCommand extends ApiCommand {
         }
     }
 
-    /** Adds servers, or replaces all. */
+    /** Adds servers or replaces the membership. */
     private abstract static class MembersChange extends AdminCommand {
         private static final Pattern SERVER = Pattern.compile("(\\d{1,3})=(.+)");
 
         /**
-         * Sends servers. The answer comes when the change is done.
+         * Sends the servers and waits until the change is complete.
          *
-         * @param servers {@code ID=HOST:PORT}, and everything that may follow this in {@code peers.servers}
+         * @param servers {@code ID=HOST:PORT}, with any of the suffixes that {@code peers.servers} allows
          */
         final Answer change(String method, String field, List<String> servers) throws InterruptedException {
             return told(send(

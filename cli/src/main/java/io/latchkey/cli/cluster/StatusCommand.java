@@ -49,7 +49,7 @@ public final class StatusCommand extends ApiCommand {
                 answer.setAll(status);
             }
         } catch (CliException e) {
-            String trouble = e.exitCode() == ExitCode.NOT_FOUND // but every server has a status
+            String trouble = e.exitCode() == ExitCode.NOT_FOUND // Every server has a status, so 404 is unexpected.
                     ? "no Latchkey API found at " + node + "; use --api http://HOST:PORT without a path"
                     : String.valueOf(e.getMessage());
             say(trouble);
@@ -93,10 +93,10 @@ public final class StatusCommand extends ApiCommand {
         return lines;
     }
 
-    /** How much more each node that was asked can take; what ends first stands first. */
+    /** Adds the remaining capacity of each queried server, with the tightest limit first. */
     private static void addRoom(ArrayNode answers, List<String> lines) {
         if (answers.findValue("room") == null) {
-            return; // an earlier release
+            return; // An earlier release.
         }
         Table rooms = new Table("NODE", "RESOURCE", "IN USE", "OF", "PERCENT");
         List<String> heaps = new ArrayList<>();
@@ -148,14 +148,14 @@ public final class StatusCommand extends ApiCommand {
 
     private static String serving(JsonNode node) {
         if (!node.path("serving").asBoolean()) {
-            return node.path("reached").asBoolean() ? "unknown" : "NO"; // it did not want to tell
+            return node.path("reached").asBoolean() ? "unknown" : "NO"; // The server did not report it.
         }
         return node.path("readOnly").asBoolean() ? "READ-ONLY, disk nearly full" : "yes";
     }
 
     /**
-     * The node whose answer about the ensemble is used: the leader's, since only the leader hears of all servers;
-     * otherwise the first answer that knows any.
+     * Selects the response that describes the cluster: the leader's, because only the leader knows about all servers,
+     * or else the first that lists any.
      */
     private static JsonNode teller(ArrayNode answers) {
         JsonNode teller = answers.path(0);

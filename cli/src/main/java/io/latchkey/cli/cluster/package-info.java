@@ -1,4 +1,4 @@
-/** Commands for the servers: status, members, leader, backups. */
+/** Cluster commands: status, members, leader and backups. */
 @NullMarked
 package io.latchkey.cli.cluster;
 

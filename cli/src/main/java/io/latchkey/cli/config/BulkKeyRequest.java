@@ -10,12 +10,12 @@ import io.latchkey.cli.support.KeyName;
 import java.nio.file.Path;
 import java.util.Base64;
 
-/** Files that become keys of one folder, all or none. */
+/** Publishes files atomically as the keys of one folder. */
 public final class BulkKeyRequest {
     private final KeyName folder;
     private final ArrayNode changes = ApiClient.JSON.createArrayNode();
 
-    /** @param folder a namespace, or a namespace and what all keys begin with */
+    /** @param folder a namespace, optionally with a key prefix */
     BulkKeyRequest(KeyName folder) {
         this.folder = folder;
     }
@@ -32,7 +32,7 @@ public final class BulkKeyRequest {
         putValue(changes.addObject().put("key", key), value);
     }
 
-    /** Adds a value to a change: as text if it is some. */
+    /** Adds a value to a change, as text if possible. */
     public static void putValue(ObjectNode change, byte[] value) {
         String text = ValueFormatter.text(value);
         if (text != null) {
@@ -56,13 +56,13 @@ public final class BulkKeyRequest {
         return publish(client, folder, signed, check);
     }
 
-    /** @param body what to publish in the namespace */
+    /** @param body the release to publish in the namespace */
     static JsonNode publish(ApiClient client, KeyName namespace, ObjectNode body, ForceOption check)
             throws InterruptedException {
         return client.sendJson("POST", namespace.ofNamespace() + "/releases", check.headers(), body);
     }
 
-    /** What came of it, for people. */
+    /** Describes the result. */
     public static String outcome(JsonNode answer) {
         String namespace = answer.path("namespace").asText();
         int changed = answer.path("changed").asInt();

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The options for the condition, the author and the comment of a change. */
+/** The options for the condition, author and comment of a change. */
 public final class ChangeOptions {
     @Option(
             names = "--if-version",
@@ -32,19 +32,19 @@ public final class ChangeOptions {
             description = "Comment to record in the history.")
     private String comment = "";
 
-    /** Author and comment as the body of a request has them. */
+    /** Returns the author and comment as request body fields. */
     ObjectNode body(boolean override) {
         return ReleaseSignature.body(author, comment, override);
     }
 
-    /** The headers for these options. */
+    /** Returns the headers for these options. */
     Map<String, String> headers() {
         Map<String, String> headers = headers(body(false));
         headers.putAll(conditions(ifVersion));
         return headers;
     }
 
-    /** The headers for an author and a comment that a body has. */
+    /** Returns the headers for the author and comment in a body. */
     public static Map<String, String> headers(JsonNode signed) {
         Map<String, String> headers = new TreeMap<>();
         headers.put("Latchkey-Author", KeyName.encode(signed.path("author").asText()));
@@ -53,7 +53,7 @@ public final class ChangeOptions {
         return headers;
     }
 
-    /** The headers for an expected version; none if it is null. */
+    /** Returns the headers for an expected version, or none if it is null. */
     public static Map<String, String> conditions(@Nullable Long version) {
         if (version == null) {
             return Map.of();
@@ -66,7 +66,7 @@ public final class ChangeOptions {
         return version == 0 ? Map.of("If-None-Match", "*") : Map.of("If-Match", "\"" + version + "\"");
     }
 
-    /** The options for the author and the comment of a release. */
+    /** The options for the author and comment of a release. */
     public static final class ReleaseSignature {
         static final String OVERRIDE = "override";
 
@@ -87,7 +87,7 @@ public final class ChangeOptions {
                 description = "Bypass review. Requires --comment and the administer permission on the namespace.")
         private boolean override;
 
-        /** The fields of a request for these options. */
+        /** Returns the request fields for these options. */
         public ObjectNode body() {
             return body(author, comment, override);
         }

@@ -8,18 +8,18 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What has to change so that keys are as somebody wants them.
+ * The changes needed to bring keys to a desired state.
  *
- * @param to the namespace, and what all keys begin with
- * @param unchanged how many are so already
+ * @param to the namespace and key prefix
+ * @param unchanged the number of keys already in that state
  */
 public record ChangePlan(KeyName to, List<Step> steps, int unchanged) {
-    /** What happens to a key. */
+    /** The action for a key. */
     public enum Kind {
         ADD('+'),
         CHANGE('~'),
         DELETE('-'),
-        /** It has another value, which stays. */
+        /** The key has a different value, which is kept. */
         KEEP('=');
 
         final char sign;
@@ -30,14 +30,14 @@ public record ChangePlan(KeyName to, List<Step> steps, int unchanged) {
     }
 
     /**
-     * One key.
+     * The change to one key.
      *
-     * @param key in the namespace
+     * @param key the key within the namespace
      * @param value null to delete it
-     * @param present what it has now; null for none
+     * @param present its current value, or null
      */
     public record Step(Kind kind, String key, byte @Nullable [] value, RemoteValues.@Nullable Value present) {
-        /** That it has now; 0 for none. */
+        /** Returns the current version, or 0 if the key is absent. */
         public int version() {
             return present == null ? 0 : present.version();
         }
@@ -47,7 +47,7 @@ public record ChangePlan(KeyName to, List<Step> steps, int unchanged) {
         steps = List.copyOf(steps);
     }
 
-    /** @param prune whether keys that nobody wants are deleted */
+    /** @param prune whether to delete keys that are not in the desired state */
     public static ChangePlan of(KeyName to, Map<String, byte[]> wanted, RemoteValues live, boolean prune) {
         List<Step> steps = new ArrayList<>();
         int unchanged = 0;
@@ -70,7 +70,7 @@ public record ChangePlan(KeyName to, List<Step> steps, int unchanged) {
         return new ChangePlan(to, steps, unchanged);
     }
 
-    /** The same, but keys that have another value keep it. */
+    /** Returns a plan that keeps the values of conflicting keys. */
     public ChangePlan keeping() {
         return new ChangePlan(
                 to,

@@ -40,7 +40,7 @@ public final class DeliveryCommand extends ApiCommand {
     @Option(names = "--watch", description = "Print updates until interrupted.")
     private boolean watch;
 
-    /** What is shown already, so that the next report comes when there is something new. */
+    /** The revision already shown, so that the next report arrives only after a change. */
     private String known = "";
 
     @Override
@@ -87,7 +87,7 @@ public final class DeliveryCommand extends ApiCommand {
                 .toList();
     }
 
-    /** Asks for what comes after a report. */
+    /** Returns the query for the report that follows this one. */
     static String next(JsonNode report, int waitMs) {
         return "&known=" + report.path("revision").asText() + "&waitMs=" + waitMs;
     }
@@ -141,14 +141,14 @@ public final class DeliveryCommand extends ApiCommand {
         return lines;
     }
 
-    /** The labels of clients, as they are or as a gray release wants them. */
+    /** Formats the labels of a client or of a gray release's audience. */
     static String labels(JsonNode of, String between) {
         return of.path("labels").properties().stream()
                 .map(label -> label.getKey() + "=" + label.getValue().asText())
                 .collect(Collectors.joining(between));
     }
 
-    /** What earlier changes have left behind, so that nobody takes it for settled. */
+    /** Adds the problems left by earlier changes, so that they are not mistaken as resolved. */
     private static void addOthers(JsonNode report, List<String> lines) {
         Map<String, List<String>> clients = new TreeMap<>();
         for (JsonNode client : report.path("clients")) {
@@ -170,7 +170,7 @@ public final class DeliveryCommand extends ApiCommand {
         return count == 0 ? "" : ", " + count + words;
     }
 
-    /** Which gray releases give the client other values, of these keys or others. */
+    /** Lists the gray releases that give the client different values, for these or other keys. */
     private static String gray(JsonNode client) {
         String numbers = Table.joined(client.path("gray")).replace(", ", " and ");
         return numbers.isEmpty() || !client.path("grayValues").isEmpty() ? "" : ", gray " + numbers;
@@ -186,14 +186,14 @@ public final class DeliveryCommand extends ApiCommand {
         return Math.max(1, micros.asLong() / 1_000) + " ms";
     }
 
-    /** Who a client is, for people. */
+    /** Returns a client's display name. */
     static String name(JsonNode client) {
         String application = client.path("application").asText();
         String instance = client.path("instance").asText();
         return Table.printable(application.equals(instance) ? instance : application + " (" + instance + ")");
     }
 
-    /** The state of a client, with the reason if it is not what one wants. */
+    /** Returns a client's state, with the reason if the change is not applied. */
     static String why(JsonNode client) {
         List<String> reasons = new ArrayList<>();
         client.path("refused")

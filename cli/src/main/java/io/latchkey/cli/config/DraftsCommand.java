@@ -106,7 +106,7 @@ public final class DraftsCommand extends CommandGroup {
                     : "approved by " + draft.path("approvedBy").asText();
         }
 
-        /** Whose approval a draft needs because a program wrote it; empty for all others. */
+        /** Describes the approvals that a draft needs because a program wrote it. Empty for other drafts. */
         static String needs(JsonNode draft) {
             int missing = draft.path("approvalsMissing").asInt();
             return missing == 0 || !draft.path("byProgram").asBoolean()

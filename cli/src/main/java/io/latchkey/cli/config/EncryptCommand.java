@@ -10,7 +10,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
- * {@code latchkey encrypt}. It asks no server. The value is never an argument, since others on the machine see these.
+ * {@code latchkey encrypt}, which contacts no server. The value is never an argument, because other users of the host
+ * can see arguments.
  */
 @Command(
         name = "encrypt",
@@ -39,7 +40,7 @@ public final class EncryptCommand extends ClientCommand {
             throw new CliException(e.getMessage());
         }
         String text = new String(PlannedChange.read(null, null, context().stdin()), StandardCharsets.UTF_8);
-        out().println(cipher.encrypt(text.replaceFirst("\\R\\z", ""))); // a line end behind the value does not count
+        out().println(cipher.encrypt(text.replaceFirst("\\R\\z", ""))); // Ignore a trailing line break.
         return ExitCode.OK;
     }
 }

@@ -11,7 +11,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The option for values that are not what their keys say, or not what their authors mean to publish. */
+/** The option for values that do not match their declared format or are probably unintended. */
 public final class ForceOption {
     private static final String CHECK = "Latchkey-Check";
     private static final byte[] LFS = "version https://git-lfs.github.com/spec/".getBytes(StandardCharsets.UTF_8);
@@ -24,9 +24,9 @@ public final class ForceOption {
     private boolean force;
 
     /**
-     * Refuses files that hold something else than their authors mean to publish, though most formats allow it.
+     * Rejects files whose content is probably unintended, although most formats allow it.
      *
-     * @throws CliException that names the first such file
+     * @throws CliException naming the first such file
      */
     public void refuseStray(Map<String, byte[]> files) {
         files.forEach((file, content) -> {
@@ -38,12 +38,12 @@ public final class ForceOption {
         });
     }
 
-    /** What to send with values. Servers of earlier releases pass over it. */
+    /** Returns the headers to send with values, which earlier releases ignore. */
     public Map<String, String> headers() {
         return Map.of(CHECK, force ? "warn" : "refuse");
     }
 
-    /** Tells people what an answer says of values that were taken all the same. */
+    /** Prints the response's warnings about values that were accepted anyway. */
     public static void tell(JsonNode answer, Consumer<String> say) {
         answer.path("warnings")
                 .forEach(finding ->
@@ -67,7 +67,7 @@ public final class ForceOption {
                 && Arrays.equals(content, 0, beginning.length, beginning, 0, beginning.length);
     }
 
-    /** The first line with a mark that Git leaves at the begin or end of a conflict; 0 if there is none. */
+    /** Returns the first line with a Git conflict marker, or 0 if there is none. */
     private static int markedLine(byte[] content) {
         int number = 0;
         for (String line : (Iterable<String>) new String(content, StandardCharsets.ISO_8859_1).lines()::iterator) {

@@ -105,7 +105,7 @@ public final class GrayCommand extends CommandGroup {
             description = "List active gray releases and their delivery status.",
             footer = "  latchkey gray list orders")
     static final class ListGray extends ApiCommand {
-        /** States that need no reason. */
+        /** The states that need no reason. */
         private static final Set<String> COUNTED = Set.of("applied", "pending", "offline");
 
         @Parameters(paramLabel = "NAMESPACE", description = "Namespace name.")
@@ -117,7 +117,7 @@ public final class GrayCommand extends CommandGroup {
             return new Answer(answer, lines(answer));
         }
 
-        /** What has become of each gray release. */
+        /** Describes the delivery status of each gray release. */
         static List<String> lines(JsonNode answer) {
             List<String> lines =
                     new ArrayList<>(Table.of("NUMBER, KEYS, FOR, APPLIED, PENDING, REFUSED, OFFLINE, AUTHOR, COMMENT")
@@ -136,7 +136,7 @@ public final class GrayCommand extends CommandGroup {
             return lines;
         }
 
-        /** For whom it is, in a few words. */
+        /** Summarizes the audience. */
         static String audience(JsonNode release) {
             Stream<String> parts = Stream.of(
                     DeliveryCommand.labels(release, " "),
@@ -173,7 +173,7 @@ public final class GrayCommand extends CommandGroup {
         }
     }
 
-    /** Ends a gray release, in one way or the other. */
+    /** Promotes or aborts a gray release. */
     private abstract static class EndGray extends ApiCommand {
         @Mixin
         private final ChangeOptions.ReleaseSignature signature = new ChangeOptions.ReleaseSignature();
@@ -185,9 +185,9 @@ public final class GrayCommand extends CommandGroup {
         private int number;
 
         /**
-         * Returns the release that it has become; null if it was taken back.
+         * Returns the resulting release, or null if the gray release was aborted.
          *
-         * @param signed who ends it and why, as a body has it
+         * @param signed the author and comment fields of the request
          */
         abstract @Nullable JsonNode end(String path, ObjectNode signed) throws InterruptedException;
 
@@ -230,7 +230,7 @@ public final class GrayCommand extends CommandGroup {
             }
         }
 
-        /** Shows what others have published since, beside what everybody would have. */
+        /** Shows the values published since, next to those that promotion would publish. */
         private void compare(String path) throws InterruptedException {
             for (JsonNode change : client().get(path).path("changes")) {
                 JsonNode live = change.path("before");
@@ -262,7 +262,7 @@ public final class GrayCommand extends CommandGroup {
         }
     }
 
-    /** Who gets a gray release: those for whom all of these are true. */
+    /** The audience of a gray release. A client must match every option. */
     static final class AudienceOptions {
         private static final int ALL = 100;
 
@@ -284,7 +284,7 @@ public final class GrayCommand extends CommandGroup {
                 description = "Select this percentage of instances. Raising it keeps the instances already selected.")
         private int percent = ALL;
 
-        /** Whether somebody is chosen. */
+        /** Returns whether any audience option was given. */
         boolean areGiven() {
             return !labels.isEmpty() || !addresses.isEmpty() || percent != ALL;
         }

@@ -127,7 +127,8 @@ public final class NamespaceCommand extends KeyCommand {
         }
         Table table = new Table("SETTING", "VALUE");
         settings.properties().stream()
-                .filter(each -> !each.getKey().equals("version")) // so that a change takes back nobody else's
+                .filter(each -> !each.getKey()
+                        .equals("version")) // The version only guards against overwriting a concurrent update.
                 .forEach(each -> table.row(each.getKey(), each.getValue().asText()));
         return new Answer(settings, table);
     }

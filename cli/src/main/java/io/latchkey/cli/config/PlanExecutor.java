@@ -27,11 +27,11 @@ import picocli.CommandLine.Option;
  * @param signed the author and comment fields of a release request
  */
 public record PlanExecutor(boolean dryRun, boolean allowIrreversible, ForceOption check, ObjectNode signed) {
-    /** Of a release, as the server counts them: each value is kept in the history too. */
+    /** The maximum size of a release as the server counts it, including the copy of each value in the history. */
     private static final long BYTES_MAX = 3_000_000;
 
     private static final int BYTES_OF_KEY = 1_000;
-    /** Of a request, which may have escapes or base64. */
+    /** The maximum size of a request, including escapes or base64. */
     private static final long BODY_MAX = 3_900_000;
 
     /**
@@ -84,7 +84,7 @@ public record PlanExecutor(boolean dryRun, boolean allowIrreversible, ForceOptio
         if (report != null) {
             return report;
         }
-        // Older servers evict deleted keys without notice. Everything else that they do is as it was before the check.
+        // Older servers silently evict deleted keys. Their other behavior is unaffected by the missing check.
         boolean bulkDeletion =
                 parts.size() > 1 && !plan.of(ChangePlan.Kind.DELETE).isEmpty();
         return bulkDeletion
@@ -173,11 +173,11 @@ public record PlanExecutor(boolean dryRun, boolean allowIrreversible, ForceOptio
                                 + " or undo them with: " + String.join(" && ", undo));
     }
 
-    /** What to type to take back what was done; null if nothing was changed. */
+    /** Returns the command that undoes the changes, or null if nothing changed. */
     public @Nullable String wayBack(JsonNode done) {
         List<String> releases = new ArrayList<>();
         done.path("releases").forEach(number -> {
-            if (number.isInt()) { // none if all was so already
+            if (number.isInt()) { // There is no release if nothing changed.
                 releases.add(0, number.asText());
             }
         });
@@ -244,7 +244,7 @@ public record PlanExecutor(boolean dryRun, boolean allowIrreversible, ForceOptio
                 : new CliException(e.exitCode(), plan.to().namespace() + ": " + e.getMessage());
     }
 
-    /** A release that takes this one back has the values from before. */
+    /** Undoing this release would publish the previous values. */
     private static int longerValue(ChangePlan.Step step) {
         byte[] value = step.value();
         RemoteValues.Value present = step.present();
@@ -259,7 +259,7 @@ public record PlanExecutor(boolean dryRun, boolean allowIrreversible, ForceOptio
         } else {
             BulkKeyRequest.putValue(change, value);
         }
-        if (step.version() > 0 || step.kind() == ChangePlan.Kind.ADD) { // old keys may have no version
+        if (step.version() > 0 || step.kind() == ChangePlan.Kind.ADD) { // Old keys may have no version.
             change.put("ifVersion", step.version());
         }
         return change;
@@ -293,7 +293,7 @@ public record PlanExecutor(boolean dryRun, boolean allowIrreversible, ForceOptio
         return parts;
     }
 
-    /** The options of commands that carry out plans. */
+    /** The options of commands that execute plans. */
     public static final class PlanOptions {
         @Option(names = "--dry-run", description = "Print and validate the plan without changing anything.")
         private boolean dryRun;
@@ -315,7 +315,7 @@ public record PlanExecutor(boolean dryRun, boolean allowIrreversible, ForceOptio
             return check;
         }
 
-        /** What carries them out as these options say. */
+        /** Returns an executor configured with these options. */
         public PlanExecutor run() {
             return new PlanExecutor(dryRun, allowIrreversible, check, signature.body());
         }

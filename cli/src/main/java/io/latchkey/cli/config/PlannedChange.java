@@ -17,13 +17,13 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** A key, and what is to become of it: it gets a value, or is deleted. */
+/** A key and its new value or deletion. */
 final class PlannedChange {
-    /** A little more than any value may have, so that the server can say what is wrong. */
+    /** Slightly above the maximum value size, so that the server reports the error. */
     private static final int READ_BYTES_MAX = 16 * 1024 * 1024;
 
     @Spec(Spec.Target.MIXEE)
-    private CommandSpec command = CommandSpec.create(); // picocli sets the real one
+    private CommandSpec command = CommandSpec.create(); // Replaced by picocli.
 
     @Parameters(index = "0", paramLabel = "KEY", description = "NAMESPACE/KEY")
     private String key = "";
@@ -49,9 +49,9 @@ final class PlannedChange {
     }
 
     /**
-     * The value's bytes; null if the key is to be deleted.
+     * Returns the value, or null if the key is to be deleted.
      *
-     * @param stdin is read if no value is given
+     * @param stdin read if no value is given
      */
     byte @Nullable [] read(InputStream stdin) {
         if (Stream.of(value != null, file != null, delete)
@@ -63,7 +63,7 @@ final class PlannedChange {
         return delete ? null : read(value, file, stdin);
     }
 
-    /** The bytes; standard input is read if there is neither a value nor a file, or if the file is {@code -}. */
+    /** Returns the value, reading standard input if there is neither a value nor a file, or the file is {@code -}. */
     static byte[] read(@Nullable String value, @Nullable Path file, InputStream stdin) {
         if (value != null) {
             return value.getBytes(StandardCharsets.UTF_8);

@@ -104,7 +104,7 @@ public final class PutCommand extends ApiCommand {
         return Answer.NONE;
     }
 
-    /** Whether files are to be keys by their own names there. */
+    /** Returns whether the target is a folder, in which files become keys under their own names. */
     private boolean isFolder() {
         return key.endsWith("/") || KeyName.parsePrefix(key).key().isEmpty();
     }
@@ -147,7 +147,7 @@ public final class PutCommand extends ApiCommand {
         return Answer.NONE;
     }
 
-    /** How to write what was probably meant: an empty value, or KEY=VALUE in one word. */
+    /** Suggests how to write what was probably meant: an empty value, or KEY=VALUE as one word. */
     private String otherwise() {
         String[] pair = key.split("=", 2);
         return pair.length == 2
@@ -159,7 +159,7 @@ public final class PutCommand extends ApiCommand {
         byte[] read = PlannedChange.read(value, file, context().stdin());
         boolean fromFile = file != null && !file.toString().equals("-");
         if (value == null && read.length == 0 && !fromFile) {
-            // this happens in a job whose variable is not set, or behind a command that failed
+            // This happens in a job with an unset variable, or after a failed command in a pipeline.
             throw new CliException(
                     ExitCode.USAGE, "no value given and standard input is empty; nothing was changed. " + otherwise());
         }
@@ -169,7 +169,9 @@ public final class PutCommand extends ApiCommand {
         return read;
     }
 
-    /** What a text that is not UTF-8 is probably in; null for pictures, keys and archives, as their bytes show. */
+    /**
+     * Guesses the encoding of non-UTF-8 text. Returns null for images, keys and archives, recognized by their content.
+     */
     private static @Nullable String encodingOf(byte[] bytes) {
         int mark = bytes.length < 2 ? 0 : ((bytes[0] & 0xff) << 8) | (bytes[1] & 0xff);
         if (mark == 0xfeff || mark == 0xfffe) {
@@ -181,6 +183,6 @@ public final class PutCommand extends ApiCommand {
     }
 
     private static boolean isText(byte[] bytes) {
-        return ValueFormatter.text(bytes) != null; // otherwise these are bytes, which are a valid value
+        return ValueFormatter.text(bytes) != null; // Otherwise the content is binary, which is a valid value.
     }
 }

@@ -10,22 +10,22 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The values of a namespace, or of what begins with a prefix there, as a server has them.
+ * The values of a namespace or key prefix, as read from a server.
  *
- * @param byKey without the prefix
- * @param zxid all changes up to it are in them; 0 if there is no such namespace
+ * @param byKey the values by key, without the prefix
+ * @param zxid the zxid up to which all changes are included, or 0 if the namespace does not exist
  */
 public record RemoteValues(SortedMap<String, Value> byKey, String zxid) {
     private static final String NONE = "0";
 
-    /** @param version of the key */
+    /** @param version the key's version */
     public record Value(byte[] bytes, int version) {}
 
     public RemoteValues {
         byKey = Collections.unmodifiableSortedMap(new TreeMap<>(byKey));
     }
 
-    /** Without any if there is no such namespace. */
+    /** Returns no values if the namespace does not exist. */
     public static RemoteValues read(ApiClient client, KeyName from) throws InterruptedException {
         try {
             return read(client, from, "");
@@ -37,7 +37,7 @@ public record RemoteValues(SortedMap<String, Value> byKey, String zxid) {
         }
     }
 
-    /** @param at a release, a zxid or a time; empty for now */
+    /** @param at a release, a zxid or a time, or empty for the present */
     public static RemoteValues read(ApiClient client, KeyName from, String at) throws InterruptedException {
         SortedMap<String, Value> values = new TreeMap<>();
         String query =
@@ -61,7 +61,7 @@ public record RemoteValues(SortedMap<String, Value> byKey, String zxid) {
         return new RemoteValues(values, zxid);
     }
 
-    /** Whether there is no such namespace. */
+    /** Returns whether the namespace does not exist. */
     public boolean isAbsent() {
         return zxid.equals(NONE);
     }

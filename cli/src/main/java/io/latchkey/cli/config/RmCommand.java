@@ -85,7 +85,7 @@ public final class RmCommand extends KeyCommand {
         }
         String what = counted(keys, "key");
         PreflightReport report = PreflightReport.NONE;
-        if (namespace) { // also tells whether it may be deleted, before its keys are
+        if (namespace) { // Also checks that the namespace may be deleted, before its keys are.
             JsonNode more = client.send("DELETE", name.ofNamespace() + WITH_SETTINGS + "&dryRun=true", Map.of(), null);
             what = "the namespace " + name + " with " + what + ", "
                     + counted(more.path("drafts").asInt(), "draft") + ", "

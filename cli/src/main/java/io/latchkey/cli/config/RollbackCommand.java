@@ -118,7 +118,7 @@ public final class RollbackCommand extends ApiCommand {
             forPeople().println(name + ": restored its settings, drafts and gray releases");
         }
         ObjectNode body = signature.body(override);
-        if (report != null) { // older servers reject the field
+        if (report != null) { // Older servers reject the field.
             body.put("split", true);
         }
         if (moment != null) {
@@ -157,7 +157,7 @@ public final class RollbackCommand extends ApiCommand {
                         + RmCommand.counted(report.releases(), "release"));
     }
 
-    /** Repeats the request until the server reports no more work, and prints each release immediately. */
+    /** Repeats the request until the server reports that it is done, and prints each release immediately. */
     private void rollBack(ApiClient client, String path, ObjectNode body, ArrayNode answers)
             throws InterruptedException {
         JsonNode answer;
@@ -192,8 +192,8 @@ public final class RollbackCommand extends ApiCommand {
     }
 
     /**
-     * The present version of the key, 0 if it is deleted. The change is made on condition of it, so that nobody else's
-     * change is overwritten.
+     * Returns the key's current version, or 0 if it is deleted. The rollback is conditional on it, so that it never
+     * overwrites a concurrent update.
      */
     private long current(KeyName name) throws InterruptedException {
         try {

@@ -16,7 +16,7 @@ import java.util.Base64;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Values: in answers of the API, which have text or bytes in base64, and what differs between two. */
+/** Decodes and compares the values in API responses, which are text or base64. */
 public final class ValueFormatter {
     private static final int CONTEXT_LINES = 3;
     private static final String NOTHING = "/dev/null";
@@ -33,10 +33,10 @@ public final class ValueFormatter {
     }
 
     /**
-     * The value as text.
+     * Returns the value as text.
      *
-     * @param save the command that writes the bytes to a file, if the value is no text
-     * @throws CliException if the value is no text
+     * @param save the command to suggest for saving a binary value to a file
+     * @throws CliException if the value is binary
      */
     static String text(JsonNode answer, String name, String save) {
         if (binary(answer)) {
@@ -56,7 +56,7 @@ public final class ValueFormatter {
         }
     }
 
-    /** The difference between two texts, as {@code diff -u} writes it. */
+    /** Returns the unified diff of two texts. */
     public static List<String> diff(String oldLabel, String old, String newLabel, String now) {
         List<String> before = old.lines().toList();
         List<String> after = now.lines().toList();
@@ -64,7 +64,7 @@ public final class ValueFormatter {
                 oldLabel, newLabel, before, DiffUtils.diff(before, after), CONTEXT_LINES);
     }
 
-    /** The same for two values as the API has them, of which either may be missing. */
+    /** Returns the unified diff of two API values, either of which may be absent. */
     static List<String> diff(String oldLabel, JsonNode old, String newLabel, JsonNode now) {
         String before = Table.printable(old.path("value").isNull() ? NOTHING : oldLabel);
         String after = Table.printable(now.path("value").isNull() ? NOTHING : newLabel);
@@ -77,7 +77,7 @@ public final class ValueFormatter {
                         now.path("value").asText(""));
     }
 
-    /** A value as text, empty for none; null if it is no text. */
+    /** Returns a value as text, an empty string if it is absent, or null if it is binary. */
     public static @Nullable String text(byte @Nullable [] value) {
         try {
             return value == null

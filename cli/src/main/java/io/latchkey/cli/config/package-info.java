@@ -1,4 +1,4 @@
-/** Commands for configuration. */
+/** Configuration commands. */
 @NullMarked
 package io.latchkey.cli.config;
 

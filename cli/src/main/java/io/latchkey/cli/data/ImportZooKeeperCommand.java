@@ -105,7 +105,7 @@ public final class ImportZooKeeperCommand extends ClientCommand {
         }
     }
 
-    /** Whether the operator has entered a line on standard input. The line is then read. */
+    /** Returns whether the operator has entered a line on standard input, and consumes it. */
     private boolean entered() {
         try {
             InputStream stdin = context().stdin();
@@ -115,15 +115,15 @@ public final class ImportZooKeeperCommand extends ClientCommand {
             }
             return entered;
         } catch (IOException e) {
-            return false; // standard input is closed
+            return false; // Standard input is closed.
         }
     }
 
-    /** The options that name two running ensembles: one to copy from and one to copy to. */
+    /** The options that identify the running source and target clusters. */
     private static final class LiveOptions {
         /**
-         * The session timeout. It is long, since this client has no ephemerals that could stay behind, and a server has
-         * a third of it to answer: a busy one may need that.
+         * The session timeout. It can be long because this client has no ephemeral znodes, and a busy server may need
+         * its third of it to respond.
          */
         private static final Duration SESSION = Duration.ofMinutes(2);
 
@@ -185,7 +185,7 @@ public final class ImportZooKeeperCommand extends ClientCommand {
             return live != null;
         }
 
-        /** @throws CliException if an option is wrong */
+        /** @throws CliException if an option is invalid */
         LiveImport.Plan plan() throws InterruptedException {
             try {
                 ClientOptions.Builder from = builder(String.valueOf(live));

@@ -365,7 +365,7 @@ public final class InspectCommand extends CommandGroup {
         }
     }
 
-    /** A command that looks at data files. */
+    /** A command that inspects data files. */
     private abstract static class InspectingCommand extends PrintingCommand {
         static final String DIRECTORY = "A server's data directory, or a quarantine directory (damaged-<n>) inside it.";
 

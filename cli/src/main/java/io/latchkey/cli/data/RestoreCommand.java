@@ -112,7 +112,7 @@ public final class RestoreCommand extends PrintingCommand {
         }
     }
 
-    /** Who mixes them up would change a running cluster, or a server's files, without wanting to. */
+    /** Rejects a mix of the two modes, which could unintentionally modify a running cluster or a server's files. */
     private void requireOneKind() {
         for (OptionSpec given : spec().commandLine().getParseResult().matchedOptions()) {
             boolean ofDirectory = OF_DIRECTORY.contains(given.longestName());
@@ -145,7 +145,7 @@ public final class RestoreCommand extends PrintingCommand {
         out().println("then " + to.start());
     }
 
-    /** The options of {@code latchkey restore} by which keys of a running cluster get what they have in a backup. */
+    /** The options of {@code latchkey restore} that restore keys from a backup into a running cluster. */
     private static final class BackupKeys {
         @Option(
                 names = "--only",
@@ -169,9 +169,9 @@ public final class RestoreCommand extends PrintingCommand {
         }
 
         /**
-         * Shows what is different, and publishes it unless that is a dry run.
+         * Shows the differences and publishes them, unless this is a dry run.
          *
-         * @return what was done, for programs
+         * @return the JSON result
          */
         JsonNode publish(BackupSource backup, PrintWriter out, Consumer<String> say) throws InterruptedException {
             KeyName wanted = KeyName.parsePrefix(only == null ? "" : only);
@@ -208,7 +208,10 @@ public final class RestoreCommand extends PrintingCommand {
             return done;
         }
 
-        /** What the backup has there, without the folder's name. Keys of sessions are left out: these have ended. */
+        /**
+         * Reads the backup's keys, without the folder prefix. Ephemeral keys are omitted, because their sessions have
+         * ended.
+         */
         private static SortedMap<String, byte[]> read(BackupSource backup, KeyName wanted, boolean folder) {
             ConfigTree center;
             try {

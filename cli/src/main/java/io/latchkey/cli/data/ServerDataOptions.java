@@ -25,12 +25,11 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /**
- * Which data directory a command means that works on the files of a server that has stopped: that of this machine's
- * service, unless another is typed. A command that wrote beside it would succeed, and the service would start with old
- * data.
+ * Determines the data directory for commands that work on a stopped server's files. It defaults to that of the local
+ * service, because a command that wrote elsewhere would succeed and the service would start with its old data.
  */
 final class ServerDataOptions {
-    /** What the packages' service starts with, and where: for machines that don't run it by systemd. */
+    /** The packaged service's defaults, for hosts that do not run it with systemd. */
     private static final Service SERVICE =
             new Service(Path.of("/etc/latchkey/latchkey.yaml"), Path.of("/var/lib/latchkey"), "systemctl");
 
@@ -65,20 +64,20 @@ final class ServerDataOptions {
     }
 
     /**
-     * The service of this machine.
+     * The local service.
      *
-     * @param config the file with its settings
+     * @param config its settings file
      * @param startedIn its working directory
-     * @param systemctl asks systemd, which knows better
+     * @param systemctl the program that queries systemd, whose result takes precedence
      */
     record Service(Path config, Path startedIn, String systemctl) {}
 
     /**
      * How a server is started.
      *
-     * @param file with its settings; null for none
-     * @param in its working directory, where relative paths begin
-     * @param flags on its command line
+     * @param file its settings file, or null
+     * @param in its working directory, the base of relative paths
+     * @param flags its command-line flags
      */
     private record Start(@Nullable Path file, Path in, Map<String, String> environment, Map<Setting<?>, String> flags) {
         private static final String NAME = "latchkey.service";
@@ -92,7 +91,7 @@ final class ServerDataOptions {
                 .toList();
 
         private static final Pattern COMMAND = Pattern.compile("argv\\[]=(.*?) ; ");
-        /** With quotes around it if there are spaces in it. */
+        /** Matches an assignment, which is quoted if it contains spaces. */
         private static final Pattern ASSIGNMENT = Pattern.compile("(?<!\\S)(\"?)(LATCHKEY_DATA_\\w+)=(.*?)\\1(?!\\S)");
 
         private static final Pattern FILE = Pattern.compile("(.*) \\(ignore_errors=(yes|no)\\)");
@@ -100,11 +99,11 @@ final class ServerDataOptions {
                 Pattern.compile("\\s*(LATCHKEY_DATA_\\w+)\\s*=\\s*(['\"]?)([^'\"\\\\]*)\\2\\s*");
 
         /**
-         * How the service manager of this machine starts the server, whatever has been changed about its unit.
+         * Queries systemd for how it starts the server, including any overrides of the unit.
          *
-         * @param systemctl the program
-         * @return null if systemd does not run here, or has no such service
-         * @throws IOException if it does not tell all, or a file that it names can't be read
+         * @param systemctl the program to run
+         * @return null if systemd is not running or has no such service
+         * @throws IOException if its output is incomplete or a referenced file is unreadable
          */
         static @Nullable Start ofUnit(String systemctl) throws IOException {
             List<String> question = Stream.concat(
@@ -118,7 +117,7 @@ final class ServerDataOptions {
                         .start();
                 answer = new String(asked.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             } catch (IOException e) {
-                return null; // there is no such program
+                return null; // The program does not exist.
             }
             return answer.lines().anyMatch("LoadState=loaded"::equals) ? read(answer) : null;
         }
@@ -161,7 +160,7 @@ final class ServerDataOptions {
                     .toList()) {
                 environment.putAll(variables(file.substring(file.indexOf('=') + 1)));
             }
-            // a minus says that the directory may be missing
+            // A leading minus means that the directory may be missing.
             Path startedIn =
                     Path.of("/").resolve(value(answer, "WorkingDirectory").replaceFirst("^[-!]", ""));
             ServerArguments arguments = ServerArguments.plain(words.toArray(String[]::new));
@@ -180,7 +179,7 @@ final class ServerDataOptions {
                     .orElse("");
         }
 
-        /** Those of a file that systemd reads when it starts the service. */
+        /** Reads the variables of the service's environment file. */
         private static Map<String, String> variables(String named) throws IOException {
             Matcher file = FILE.matcher(named);
             Map<String, String> variables = new HashMap<>();
@@ -200,14 +199,14 @@ final class ServerDataOptions {
     }
 
     /**
-     * The directories of a server.
+     * A server's directories.
      *
-     * @param logDir where its journal is; may be the same
-     * @param start how the server is started that has them, for people
+     * @param logDir the journal directory, which may equal the data directory
+     * @param start a description of how the server is started
      */
     record Place(Path dataDir, Path logDir, String start) {}
 
-    /** @throws CliException if it is not certain which directory is meant; the message says what to type */
+    /** @throws CliException if the directory is ambiguous; the message names the option to use */
     Place find(ProcessContext context) {
         return dataDir == null ? configured(context) : typed(dataDir, context);
     }
@@ -236,7 +235,7 @@ final class ServerDataOptions {
         return new CliException(why + "; specify it with --data-dir DIR");
     }
 
-    /** Null if this machine has no service. */
+    /** Returns null if this host has no service. */
     private @Nullable Start startOfService(ProcessContext context) throws IOException {
         Start ofUnit = Start.ofUnit(service.systemctl());
         return ofUnit == null && Files.exists(service.config())
@@ -279,7 +278,9 @@ final class ServerDataOptions {
         return ofService.startsWith(wanted) || wanted.equals(service.startedIn());
     }
 
-    /** Null if there is none, or if its data may be elsewhere: a directory that was typed is good without that. */
+    /**
+     * Returns null if there is no service or its directories are uncertain. An explicit directory does not need them.
+     */
     private @Nullable Place ofService(ProcessContext context) {
         try {
             Start start = startOfService(context);

@@ -1,4 +1,4 @@
-/** Commands for data files, and for data of ZooKeeper. */
+/** Commands for data files and ZooKeeper data. */
 @NullMarked
 package io.latchkey.cli.data;
 

@@ -19,8 +19,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a command after changes, one at a time. Changes that come while it runs are followed by one more run, however
- * many they are. A file says that it has not succeeded yet, so that the next process runs it again.
+ * Runs a command after changes, one run at a time. Any number of changes during a run trigger one more run. A marker
+ * file exists until the command succeeds, so that the next process reruns it.
  */
 final class ChangeHook {
     static final String DUE = ".latchkey-sync.due";
@@ -34,17 +34,15 @@ final class ChangeHook {
     private final Path mark;
     private final Duration atMost;
     private final Consumer<String> say;
-    /** Changes since the last run began, with those that it was begun for. */
+    /** The changes since the last run started, including those that triggered it. */
     private final AtomicInteger changes = new AtomicInteger();
 
     private CompletableFuture<Integer> last = CompletableFuture.completedFuture(0);
 
     /**
-     * Runs nothing yet.
-     *
-     * @param command for the shell; null for none
-     * @param mark    the file that is there until it has succeeded
-     * @param atMost  how long a run may take
+     * @param command the shell command, or null for none
+     * @param mark the marker file
+     * @param atMost the timeout of a run
      */
     ChangeHook(@Nullable String command, Path mark, Duration atMost, Consumer<String> say) {
         this.atMost = atMost;
@@ -54,19 +52,19 @@ final class ChangeHook {
         this.say = say;
     }
 
-    /** Whether the command has not succeeded since the last change. To be asked before the first change. */
+    /** Returns whether the command has not succeeded since the last change. Call before the first change. */
     boolean isDue() {
         return command != null && Files.exists(mark);
     }
 
-    /** Something has changed. Always the same thread. */
+    /** Signals a change. Must always be called from the same thread. */
     void changed() {
         if (command != null && changes.getAndIncrement() == 0) {
             last = run(command, 1);
         }
     }
 
-    /** Completes when there is nothing left to run the command for. */
+    /** Completes when no further run is pending. */
     private CompletableFuture<Integer> run(String line, int seen) {
         note(true);
         try {
@@ -82,7 +80,7 @@ final class ChangeHook {
         }
     }
 
-    /** Nothing else is run until it has ended. */
+    /** Enforces the timeout, because no other run starts until the process exits. */
     private void limit(Process process) {
         String limit = DurationConverter.of(atMost.toMillis());
         if (LONG.compareTo(atMost) < 0) {
@@ -113,7 +111,7 @@ final class ChangeHook {
         if (exitCode != 0) {
             say.accept("the command exited with " + exitCode + "; it will run again after the next change or restart");
         } else {
-            note(false); // before the count goes down, since then the next run may begin
+            note(false); // Update the marker before decrementing the count, which lets the next run start.
         }
         int left = changes.addAndGet(-seen);
         return left > 0 ? run(line, left) : CompletableFuture.completedFuture(exitCode);
@@ -131,7 +129,7 @@ final class ChangeHook {
         }
     }
 
-    /** The exit code of the last run, once all have ended; 0 if there was none. */
+    /** Waits for all runs and returns the last exit code, or 0 if there was no run. */
     int await() {
         return last.join();
     }

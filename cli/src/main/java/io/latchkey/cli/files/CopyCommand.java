@@ -93,7 +93,7 @@ public final class CopyCommand extends KeyCommand {
         return all;
     }
 
-    /** The options of commands that deal with two clusters. */
+    /** The options of commands that involve two clusters. */
     static final class OtherCluster {
         @Option(
                 names = "--to-api",

@@ -106,7 +106,7 @@ public final class DiffCommand extends ClientCommand {
                         after == null ? "/dev/null" : now + " " + key,
                         two)
                 .forEach(out()::println);
-        if (one.lines().toList().equals(two.lines().toList())) { // then the line ends differ
+        if (one.lines().toList().equals(two.lines().toList())) { // Only the line endings differ.
             out().println(Table.printable("~ " + key + " (line endings)"));
         }
     }

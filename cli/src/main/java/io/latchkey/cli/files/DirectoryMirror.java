@@ -21,12 +21,11 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
- * A folder whose files are kept like keys. What it has made stands in a list beside them, before it is made: so nothing
- * else is ever deleted, also after the process was killed.
+ * A directory whose files mirror keys. Each file is recorded in a manifest before it is created, so that no other file
+ * is ever deleted, even after a crash.
  *
- * <p>A release changes all its files or none. What could hinder it is looked for first, and the new contents are
- * written aside. Then the list says what is to be done: should the process be killed in the middle, the next one does
- * the rest.
+ * <p>A release changes its files atomically. Obstacles are checked first and the new contents are staged. The manifest
+ * then records the pending operations, so that the next process completes them after a crash.
  */
 final class DirectoryMirror implements SyncCommand.KeptFiles {
     private static final String LIST = ".latchkey-sync.json";
@@ -40,12 +39,12 @@ final class DirectoryMirror implements SyncCommand.KeptFiles {
     private String leftOut = "";
     private final Set<String> files = new TreeSet<>();
     private final TreeSet<String> folders = new TreeSet<>();
-    /** Where the contents belong that are written aside, by number. */
+    /** The destinations of the staged contents, by number. */
     private final List<String> coming = new ArrayList<>();
 
     private final Set<String> going = new TreeSet<>();
     private boolean resumed;
-    /** What the files hold, as far as this process knows. */
+    /** The file contents known to this process. */
     private final Map<String, byte[]> written = new HashMap<>();
 
     private DirectoryMirror(Path root, String source, boolean overwrite, Consumer<String> say) throws IOException {
@@ -57,9 +56,9 @@ final class DirectoryMirror implements SyncCommand.KeptFiles {
     }
 
     /**
-     * @param source what the files are kept like; always the same for one folder
-     * @param overwrite whether files that others have made may be replaced
-     * @param say       is told which keys can't be files here
+     * @param source the mirrored keys, which must stay the same for a directory
+     * @param overwrite whether files created by others may be replaced
+     * @param say receives a message for each key that cannot be a file here
      */
     static DirectoryMirror open(Path root, String source, boolean overwrite, Consumer<String> say) throws IOException {
         DirectoryMirror mirror = new DirectoryMirror(root, source, overwrite, say);
@@ -139,7 +138,7 @@ final class DirectoryMirror implements SyncCommand.KeptFiles {
         return changed;
     }
 
-    /** Where each value belongs. A folder that stays keeps the value of its key within it. */
+    /** Maps each value to its path. A directory that remains holds its key's value inside it. */
     private SortedMap<String, byte[]> placed(SortedMap<String, byte[]> values) throws IOException {
         SortedMap<String, byte[]> paths = new TreeMap<>();
         KeyPathMapper.paths(values.keySet())
@@ -159,7 +158,7 @@ final class DirectoryMirror implements SyncCommand.KeptFiles {
         return placed;
     }
 
-    /** Where letter case does not count, a file keeps its name when that of its key changes in nothing else. */
+    /** On a case-insensitive file system, a file keeps its name if its key changes only in case. */
     private void keepNames(SortedMap<String, byte[]> wanted) throws IOException {
         Map<String, String> old = new HashMap<>();
         files.stream()
@@ -177,11 +176,11 @@ final class DirectoryMirror implements SyncCommand.KeptFiles {
         }
     }
 
-    /** @throws CliException if somebody else's file is there, or in the way */
+    /** @throws CliException if a foreign file is at the path or in its way */
     private void claim(String path) throws IOException {
         String inTheWay = folder.fileAbove(path);
         String there = inTheWay == null && folder.exists(path) && !folder.isFolder(path) ? path : inTheWay;
-        // who wants a file to have an owner or a mode of its own makes an empty one
+        // Users create an empty file to give it a specific owner or mode.
         boolean replaceable = inTheWay == null && (overwrite || folder.holds(path, new byte[0]));
         if (there != null && !files.contains(there) && !replaceable) {
             throw new CliException(there + " already exists and was not created by 'latchkey sync'; move it"
@@ -191,7 +190,7 @@ final class DirectoryMirror implements SyncCommand.KeptFiles {
         }
     }
 
-    /** Once the list is saved, the change happens, whoever carries it out. */
+    /** Once the manifest is saved, the change is committed, whichever process completes it. */
     private void prepare(SortedMap<String, byte[]> fresh, List<String> gone, Set<String> wanted) throws IOException {
         stage.clear();
         try {
@@ -209,7 +208,7 @@ final class DirectoryMirror implements SyncCommand.KeptFiles {
         save();
     }
 
-    /** New files come before old ones go, but for those that need their names. */
+    /** Creates new files before deleting old ones, except where they need the same name. */
     private boolean finish() throws IOException {
         if (coming.isEmpty() && going.isEmpty()) {
             return false;
@@ -219,7 +218,7 @@ final class DirectoryMirror implements SyncCommand.KeptFiles {
             stage.remove(path);
         }
         files.removeAll(going);
-        for (String path : List.copyOf(folders.descendingSet())) { // those within others come first
+        for (String path : List.copyOf(folders.descendingSet())) { // Process nested directories first.
             boolean used = files.stream().anyMatch(file -> file.startsWith(path + "/"));
             if (!used && folder.deleteEmptyFolder(path)) {
                 folders.remove(path);

@@ -20,19 +20,19 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Writes files into a folder, each at once: who reads one finds the old value or the new. */
+/** Writes files into a directory, each atomically, so that a reader sees either the old or the new value. */
 final class DirectoryWriter {
     private static final String NEW = ".latchkey-new";
 
     private final Path root;
 
-    /** @param root made if it is missing */
+    /** @param root the directory, which is created if it is missing */
     DirectoryWriter(Path root) throws IOException {
         Files.createDirectories(root);
         this.root = root.toRealPath();
     }
 
-    /** @throws CliException if it would lie elsewhere */
+    /** @throws CliException if the path escapes the root */
     private Path file(String path) {
         Path file = root.resolve(path).normalize();
         if (!file.startsWith(root) || file.equals(root)) {
@@ -46,11 +46,12 @@ final class DirectoryWriter {
     }
 
     /**
-     * Takes out what can't be a file of its own here: names that Windows does not have, and where letter case does not
-     * count, as there and on macOS, all but one of those that differ in nothing else.
+     * Removes the entries that cannot be distinct files here: names that are invalid on Windows and, on
+     * case-insensitive file systems such as those of Windows and macOS, all but one of the names that differ only in
+     * case.
      *
-     * @param there the one that stays, if one of them is among these
-     * @return what to tell people; empty if nothing was taken out
+     * @param there the existing names, which take precedence
+     * @return a message for the user, or an empty string if nothing was removed
      */
     String leaveOut(Map<String, byte[]> files, Collection<String> there) throws IOException {
         Map<String, String> byLetters = new HashMap<>();
@@ -70,12 +71,12 @@ final class DirectoryWriter {
                         + "; rename these keys";
     }
 
-    /** The same for names that differ in letter case only. */
+    /** Returns a form that is equal for names that differ only in case. */
     static String letters(String path) {
         return path.toLowerCase(Locale.ROOT);
     }
 
-    /** Whether names that differ in nothing else are two files. */
+    /** Returns whether the file system is case-sensitive. */
     boolean letterCaseCounts() throws IOException {
         Path probe = Files.createTempFile(root, ".latchkey-case", NEW);
         String name = probe.getFileName().toString().toUpperCase(Locale.ROOT);
@@ -95,7 +96,7 @@ final class DirectoryWriter {
                 && Arrays.equals(Files.readAllBytes(file), value);
     }
 
-    /** Where to write it: a folder that is there keeps the value of its key within it. */
+    /** Returns the path to write to. An existing directory holds its key's value inside it. */
     String place(String path) {
         return isFolder(path) ? KeyPathMapper.within(path) : path;
     }
@@ -104,7 +105,7 @@ final class DirectoryWriter {
         return Files.isDirectory(file(path));
     }
 
-    /** Whether nothing is in a folder, at any depth, but some of these. */
+    /** Returns whether a directory contains, at any depth, only the given files and directories. */
     boolean hasOnly(String path, Set<String> files, Set<String> folders) throws IOException {
         try (Stream<Path> all = Files.walk(file(path))) {
             return all.map(each -> KeyPathMapper.path(root, each))
@@ -112,7 +113,7 @@ final class DirectoryWriter {
         }
     }
 
-    /** The folders below the root in which a file belongs, whether they are there or not. */
+    /** Returns a file's ancestor directories under the root, whether or not they exist. */
     private List<Path> above(String path) {
         List<Path> above = new ArrayList<>();
         Path at = root;
@@ -123,7 +124,7 @@ final class DirectoryWriter {
         return above.subList(0, above.size() - 1);
     }
 
-    /** The file that is where a folder above should be; null if there is none. */
+    /** Returns the file that occupies an ancestor directory's path, or null. */
     @Nullable
     String fileAbove(String path) {
         return above(path).stream()
@@ -133,7 +134,7 @@ final class DirectoryWriter {
                 .orElse(null);
     }
 
-    /** The folders above that are yet to be made. */
+    /** Returns the ancestor directories that must still be created. */
     List<String> missingAbove(String path) {
         return above(path).stream()
                 .filter(at -> !Files.isDirectory(at))
@@ -142,9 +143,9 @@ final class DirectoryWriter {
     }
 
     /**
-     * Looks whether files can come and go there.
+     * Checks that files can be created and deleted at the path.
      *
-     * @throws CliException if it would lie elsewhere
+     * @throws CliException if the path escapes the root
      */
     void requireAccess(String path) throws IOException {
         Path folder = root;
@@ -159,7 +160,7 @@ final class DirectoryWriter {
     }
 
     /**
-     * Writes a file, unless it has that content.
+     * Writes a file unless it already has this content.
      *
      * @return whether it was written
      */
@@ -179,7 +180,7 @@ final class DirectoryWriter {
         return true;
     }
 
-    /** Where a file belongs, in folders that are there. */
+    /** Creates the file's parent directories and returns its path. */
     Path withFolders(String path) throws IOException {
         for (Path folder : above(path)) {
             if (!Files.isDirectory(folder)) {
@@ -195,7 +196,7 @@ final class DirectoryWriter {
         RetryingFileOps.delete(file(path));
     }
 
-    /** Whether it is gone. */
+    /** Returns whether the directory is gone. */
     boolean deleteEmptyFolder(String path) throws IOException {
         Path folder = file(path);
         if (!Files.isDirectory(folder, LinkOption.NOFOLLOW_LINKS)) {

@@ -57,7 +57,7 @@ final class DraftBatch {
                     .path("drafts")
                     .forEach(draft -> keys.add(draft.path("key").asText()));
         } catch (CliException e) {
-            if (e.exitCode() != ExitCode.NOT_FOUND) { // a new namespace has no drafts
+            if (e.exitCode() != ExitCode.NOT_FOUND) { // A new namespace has no drafts.
                 throw e;
             }
         }

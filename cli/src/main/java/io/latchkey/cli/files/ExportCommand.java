@@ -80,7 +80,7 @@ public final class ExportCommand extends ClientCommand {
                     "Target application and environment in Apollo, optionally followed by /CLUSTER and /NAMESPACE.")
     private String as = "";
 
-    /** Who is to read an export. */
+    /** The intended consumer of an export. */
     enum Reader {
         nacos,
         apollo
@@ -158,7 +158,7 @@ public final class ExportCommand extends ClientCommand {
         Set<String> keys = files.keySet().stream().map(KeyPathMapper::key).collect(Collectors.toSet());
         int stale = 0;
         for (String other : others) {
-            boolean moved = keys.contains(KeyPathMapper.key(other)); // this key was a file, and is a folder now
+            boolean moved = keys.contains(KeyPathMapper.key(other)); // This key was a file and is now a folder.
             stale += moved ? 0 : 1;
             if (moved || prune) {
                 folder.delete(other);
@@ -183,7 +183,7 @@ public final class ExportCommand extends ClientCommand {
         }
     }
 
-    /** Namespaces as files that other configuration centers import. */
+    /** Exports namespaces in the import formats of other configuration centers. */
     private record ExportForOthers(ApiClient client, KeyName from, Consumer<String> say) {
         SortedMap<String, byte[]> forNacos(String at) throws InterruptedException {
             Map<String, String> formats = new TreeMap<>();
@@ -217,7 +217,7 @@ public final class ExportCommand extends ClientCommand {
             return new ApolloArchive(as.application(), as.environment(), as.cluster(), found).files();
         }
 
-        /** What applications get as that, since values may be files of properties. */
+        /** Returns the items as applications would receive them, because values may be properties files. */
         private Map<String, String> items(String namespace, String name) throws InterruptedException {
             String asked = ApolloArchive.isDocument(name) ? name : "application";
             Map<String, String> items = new TreeMap<>();

@@ -47,20 +47,20 @@ import picocli.CommandLine.Parameters;
             "  latchkey import zookeeper /var/lib/zookeeper"
         })
 public final class ImportCommand extends ApiCommand {
-    /** What happens to keys that have another value already. */
+    /** The action for keys that already have a different value. */
     enum OnConflict {
-        /** They keep it. */
+        /** Keep the existing value. */
         skip,
         overwrite,
-        /** Nothing is changed. */
+        /** Change nothing. */
         abort
     }
 
-    /** Who has written files. */
+    /** The source format of the files. */
     enum Origin {
-        /** As they tell. */
+        /** Detect the format. */
         auto,
-        /** Files are keys. */
+        /** Each file is a key. */
         files,
         nacos,
         apollo
@@ -212,7 +212,7 @@ public final class ImportCommand extends ApiCommand {
         }
     }
 
-    /** How many items were read, how many keys there are now, and why it is not the same. */
+    /** Reports the number of items read and of resulting keys, and why they differ. */
     private void tell(ImportBatch one, RemoteValues before, JsonNode done) {
         Set<String> keys = new HashSet<>(before.byKey().keySet());
         keys.addAll(one.values().keySet());
@@ -230,7 +230,7 @@ public final class ImportCommand extends ApiCommand {
                 + (remarks.isEmpty() ? "" : ": " + String.join("; ", remarks))));
     }
 
-    /** With a slash behind it, so that keys don't run into its name. */
+    /** Appends a slash, so that keys are not concatenated with the folder's name. */
     static KeyName folder(String text) {
         KeyName name = KeyName.parsePrefix(text);
         return name.key().isEmpty() || name.key().endsWith("/")
@@ -244,7 +244,7 @@ public final class ImportCommand extends ApiCommand {
         }
     }
 
-    /** Adds them to those that the namespace has. Says so if the caller may publish values, but not set formats. */
+    /** Adds to the namespace's declared formats. Reports if the caller may publish values but not set formats. */
     private void setFormats(ApiClient client, KeyName namespace, Map<String, String> formats)
             throws InterruptedException {
         String path = namespace.ofNamespace() + "/formats";

@@ -30,14 +30,14 @@ import java.util.zip.ZipFile;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Files of a folder or an archive, by their paths with slashes.
+ * The files of a directory or archive, by slash-separated path.
  *
- * @param folders those at the top, also without any file
- * @param leftOut paths of what is no key
- * @param isOurs  whether {@code latchkey export} has written an archive, so that all of it are keys
+ * @param folders the top-level directories, including empty ones
+ * @param leftOut the paths that are not keys
+ * @param isOurs whether {@code latchkey export} wrote the archive, in which case every file is a key
  */
 record InputFiles(SortedMap<String, byte[]> files, Set<String> folders, List<String> leftOut, boolean isOurs) {
-    /** Of one value, as the server has it. */
+    /** The server's maximum value size. */
     static final int VALUE_BYTES_MAX = 1_000_000;
 
     private static final int FILES_MAX = 100_000;
@@ -57,12 +57,12 @@ record InputFiles(SortedMap<String, byte[]> files, Set<String> folders, List<Str
         return Files.isDirectory(source) ? FolderReader.read(source) : ArchiveReader.read(source);
     }
 
-    /** Whether that is a file by itself, neither a folder nor an archive. */
+    /** Returns whether the source is a plain file rather than a directory or archive. */
     static boolean isOneFile(Path source) {
         return Files.isRegularFile(source) && !source.toString().endsWith(".zip") && !ArchiveReader.isArchive(source);
     }
 
-    /** A file by itself, by its name. */
+    /** Reads a single file, keyed by its name. */
     static InputFiles readOne(Path file) {
         Collector found = new Collector(file);
         try (InputStream in = Files.newInputStream(file)) {
@@ -73,7 +73,7 @@ record InputFiles(SortedMap<String, byte[]> files, Set<String> folders, List<Str
         return found.files(false);
     }
 
-    /** Collects files, as many as are sensible. */
+    /** Collects files, up to reasonable limits. */
     static final class Collector {
         private final Path source;
         private final SortedMap<String, byte[]> files = new TreeMap<>();
@@ -85,7 +85,7 @@ record InputFiles(SortedMap<String, byte[]> files, Set<String> folders, List<Str
             this.source = source;
         }
 
-        /** A folder, or what lies in one. */
+        /** Records the directory of a path. */
         void folder(String path) {
             int slash = path.indexOf('/');
             folders.add(slash < 0 ? path : path.substring(0, slash));
@@ -95,7 +95,7 @@ record InputFiles(SortedMap<String, byte[]> files, Set<String> folders, List<Str
             leftOut.add(path);
         }
 
-        /** @param value at most one byte more than a value may have */
+        /** @param value at most one byte longer than the maximum value size */
         void add(String path, byte[] value) {
             bytes += value.length;
             if (value.length > VALUE_BYTES_MAX) {
@@ -116,7 +116,7 @@ record InputFiles(SortedMap<String, byte[]> files, Set<String> folders, List<Str
         }
     }
 
-    /** What lies in a folder of it, without the folder's name. */
+    /** Returns the files in a subdirectory, with its name stripped. */
     InputFiles below(String folder) {
         String prefix = folder.replaceAll("^/+|/+$", "") + "/";
         if (prefix.equals("/")) {
@@ -137,7 +137,7 @@ record InputFiles(SortedMap<String, byte[]> files, Set<String> folders, List<Str
         return new InputFiles(found, Set.of(), leftOut, isOurs);
     }
 
-    /** The values by their keys. */
+    /** Returns the values by key. */
     SortedMap<String, byte[]> values(String namespace) {
         SortedMap<String, byte[]> values = new TreeMap<>();
         files.forEach((path, value) -> {
@@ -152,7 +152,7 @@ record InputFiles(SortedMap<String, byte[]> files, Set<String> folders, List<Str
         return values;
     }
 
-    /** Reads a folder. Links count as what they lead to, which must be within the folder too. */
+    /** Reads a directory. Links are followed and must resolve within the directory. */
     private static final class FolderReader extends SimpleFileVisitor<Path> {
         private static final int DEPTH_MAX = 100;
 
@@ -220,20 +220,20 @@ record InputFiles(SortedMap<String, byte[]> files, Set<String> folders, List<Str
     }
 
     /**
-     * Reads a zip archive into memory, whatever it was made for: of each file no more than a value can have is
-     * unpacked, and no path leads out of it.
+     * Reads an untrusted zip archive into memory. Each file is unpacked only up to the maximum value size, and no path
+     * can escape the archive.
      */
     private static final class ArchiveReader {
         private static final byte[] BEGINNING = {'P', 'K'};
 
         private ArchiveReader() {}
 
-        /** By its first bytes. */
+        /** Recognizes an archive by its first bytes. */
         static boolean isArchive(Path file) {
             try (InputStream in = Files.newInputStream(file)) {
                 return Arrays.equals(in.readNBytes(BEGINNING.length), BEGINNING);
             } catch (IOException e) {
-                return false; // who reads it tells why
+                return false; // Reading the file reports the error.
             }
         }
 
@@ -277,7 +277,7 @@ record InputFiles(SortedMap<String, byte[]> files, Set<String> folders, List<Str
             }
         }
 
-        /** Names that are no UTF-8 are refused by Java. */
+        /** Java rejects names that are not UTF-8. */
         private static ZipFile open(Path file, InputFiles.Collector found) throws IOException {
             try {
                 return new ZipFile(file.toFile(), StandardCharsets.UTF_8);
@@ -295,24 +295,24 @@ record InputFiles(SortedMap<String, byte[]> files, Set<String> folders, List<Str
             }
         }
 
-        /** Tells in which code page Windows has written names into an archive, which does not say it. */
+        /** Detects the code page of the names in an archive written by Windows, which does not record it. */
         private static final class CodePage {
             private static final String CHINA = "GBK";
-            /** Has the characters that people in China use every day, but not the rare ones of GBK. */
+            /** Covers everyday Chinese characters, but not the rare ones in GBK. */
             private static final String DAILY = "GB2312";
-            /** In America, and in the west and the middle of Europe. */
+            /** The code pages of America and of western and central Europe. */
             private static final List<String> WEST = List.of("IBM437", "IBM850", "IBM852");
 
             private static final int ASCII_MAX = 127;
 
             private CodePage() {}
 
-            /** Null if there are several, or none, that make words of them. */
+            /** Returns null unless exactly one code page decodes the names plausibly. */
             static @Nullable Charset ofNames(Path archive) {
                 String chinese = names(archive, CHINA);
                 boolean isChinese = chinese != null && isDaily(chinese);
                 String western = names(archive, WEST.get(0));
-                // a letter that is the same in all of these is the right one
+                // A letter that is the same in all of these code pages is correct.
                 boolean isWestern = western != null
                         && WEST.stream().allMatch(page -> western.equals(names(archive, page)))
                         && western.chars().filter(c -> c > ASCII_MAX).allMatch(Character::isLetter);
@@ -331,7 +331,7 @@ record InputFiles(SortedMap<String, byte[]> files, Set<String> folders, List<Str
                 return 2 * daily > foreign.length;
             }
 
-            /** Null if they can't be read so. */
+            /** Returns null if the names cannot be decoded with this code page. */
             private static @Nullable String names(Path archive, String page) {
                 if (!Charset.isSupported(page)) {
                     return null;

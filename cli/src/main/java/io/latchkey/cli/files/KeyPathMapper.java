@@ -18,35 +18,35 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
 /**
- * Keys as files: {@code db/url} is the file {@code url} in the folder {@code db}. The value of a key that is a folder
- * too is the file {@code .value} in it.
+ * Maps keys to files: {@code db/url} is the file {@code url} in the directory {@code db}. The value of a key that is
+ * also a folder is the file {@code .value} inside it.
  */
 final class KeyPathMapper {
     private static final String OWN_VALUE = "/.value";
 
-    /** What {@code latchkey sync} keeps among its files. */
+    /** Identifies the internal files of {@code latchkey sync}. */
     private static final String OF_SYNC = "\\.latchkey-sync\\.(json|lock|new|due)|.*\\.latchkey-new";
 
-    /** What version control, systems and editors leave among the files of people. */
+    /** Matches the files that version control, operating systems and editors leave behind. */
     private static final Pattern LEFT_OUT =
             Pattern.compile("(?i)\\.git|\\.gitkeep|\\.gitignore|\\.gitattributes|\\.svn|\\.hg"
                     + "|\\.ds_store|__macosx|\\._.*|thumbs\\.db|desktop\\.ini|\\..*\\.sw[a-p]|.*~|~\\$.*|\\.\\..+"
                     + "|" + OF_SYNC);
 
-    /** Of an archive, the first time that the format knows. */
+    /** The timestamp of archive entries, which is the earliest that the format supports. */
     private static final LocalDateTime TIME = LocalDateTime.of(1980, 1, 1, 0, 0);
 
-    /** The comment of an archive in which each file is a key, whatever it is called. */
+    /** The comment that marks an archive in which every file is a key, regardless of its name. */
     static final String MARK = "latchkey export";
 
     private KeyPathMapper() {}
 
-    /** The path of a file within a folder, with slashes on each system. */
+    /** Returns a file's path within a directory, with forward slashes on every system. */
     static String path(Path folder, Path file) {
         return folder.relativize(file).toString().replace(folder.getFileSystem().getSeparator(), "/");
     }
 
-    /** The path of each key. */
+    /** Returns the path of each key. */
     static SortedMap<String, String> paths(Collection<String> keys) {
         Set<String> folders = new HashSet<>();
         for (String key : keys) {
@@ -65,36 +65,36 @@ final class KeyPathMapper {
         return paths;
     }
 
-    /** Where the value of a key lies that is this folder. */
+    /** Returns the path of the value of a key that is also this folder. */
     static String within(String folder) {
         return folder + OWN_VALUE;
     }
 
-    /** The key whose value lies there. */
+    /** Returns the key stored at the path. */
     static String key(String path) {
         return path.endsWith(OWN_VALUE) ? path.substring(0, path.length() - OWN_VALUE.length()) : path;
     }
 
-    /** Whether {@code latchkey sync} can make a file of that key. */
+    /** Returns whether {@code latchkey sync} can store the key as a file. */
     static boolean canBeKept(String key) {
         return !("/" + key).endsWith(OWN_VALUE)
                 && Arrays.stream(key.split("/")).noneMatch(name -> name.matches("(?i)" + OF_SYNC));
     }
 
-    /** Whether a file is no key because of a name in its path. */
+    /** Returns whether any name in the path excludes the file from being a key. */
     static boolean hasLeftOut(String path) {
         return Arrays.stream(path.split("/")).anyMatch(KeyPathMapper::isLeftOut);
     }
 
-    /** Whether a file or folder of that name is no key. */
+    /** Returns whether a file or directory with this name is not a key. */
     static boolean isLeftOut(String name) {
         return LEFT_OUT.matcher(name).matches();
     }
 
     /**
-     * Writes a zip archive; the same files give the same bytes.
+     * Writes a reproducible zip archive.
      *
-     * @param comment {@link #MARK}, or empty for files as others read them
+     * @param comment {@link #MARK}, or empty for other tools' formats
      */
     static void writeArchive(Path archive, String comment, SortedMap<String, byte[]> files) throws IOException {
         Path fresh = archive.resolveSibling(archive.getFileName() + ".latchkey-new");

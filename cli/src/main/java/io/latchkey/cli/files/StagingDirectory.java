@@ -17,7 +17,10 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** New contents of files, by numbers, until all are there. Then each takes its place at once, without needing room. */
+/**
+ * Stages new file contents by number until all are written. Each is then moved into place atomically, without needing
+ * more space.
+ */
 final class StagingDirectory {
     static final String NAME = ".latchkey-sync.new";
 
@@ -33,19 +36,19 @@ final class StagingDirectory {
         this.stage = root.resolve(NAME);
     }
 
-    /** @param path where it will be; it gets owner, group and permissions of the file there */
+    /** @param path the destination, whose owner, group and permissions the new file inherits */
     void add(int number, String path, byte[] value) throws IOException {
         if (!Files.isDirectory(stage)) {
             Files.createDirectories(stage);
             PosixFileAttributeView view = view(stage);
             if (view != null) {
-                view.setPermissions(PRIVATE); // they may be secrets
+                view.setPermissions(PRIVATE); // The contents may be secret.
             }
         }
         write(stage.resolve(Integer.toString(number)), value, root.resolve(path));
     }
 
-    /** Writes a file that is to replace another one: it gets owner, group and permissions of that. */
+    /** Writes a replacement file with the owner, group and permissions of the original. */
     static void write(Path fresh, byte[] value, Path there) throws IOException {
         PosixFileAttributeView old = Files.isRegularFile(there) ? view(there) : null;
         PosixFileAttributeView view = view(fresh);
@@ -54,18 +57,18 @@ final class StagingDirectory {
             return;
         }
         Files.createFile(fresh);
-        view.setPermissions(PRIVATE); // until it has those of the other
+        view.setPermissions(PRIVATE); // Keep it private until it has the original's permissions.
         Files.write(fresh, value);
         PosixFileAttributes wanted = old.readAttributes();
         giveOwner(wanted, view);
-        view.setPermissions(wanted.permissions()); // last, since a new owner takes some away
+        view.setPermissions(wanted.permissions()); // Set these last, because changing the owner clears some bits.
     }
 
     private static @Nullable PosixFileAttributeView view(Path file) {
         return Files.getFileAttributeView(file, PosixFileAttributeView.class);
     }
 
-    /** As far as this user may. */
+    /** Transfers ownership as far as this user is permitted. */
     private static void giveOwner(PosixFileAttributes wanted, PosixFileAttributeView fresh) throws IOException {
         PosixFileAttributes present = fresh.readAttributes();
         try {
@@ -76,11 +79,11 @@ final class StagingDirectory {
                 fresh.setOwner(wanted.owner());
             }
         } catch (FileSystemException e) {
-            return; // only root gives files away
+            return; // Only root can change a file's owner.
         }
     }
 
-    /** Does nothing if that was done before. */
+    /** Moves a staged file into place. Idempotent. */
     void place(int number, String path) throws IOException {
         Path fresh = stage.resolve(Integer.toString(number));
         if (!Files.exists(fresh)) {
@@ -89,7 +92,7 @@ final class StagingDirectory {
         Path file = folder.withFolders(path);
         try {
             RetryingFileOps.move(fresh, file);
-        } catch (AtomicMoveNotSupportedException e) { // a folder within is another file system
+        } catch (AtomicMoveNotSupportedException e) { // A subdirectory is on another file system.
             folder.write(path, Files.readAllBytes(fresh));
             RetryingFileOps.delete(fresh);
         } catch (FileSystemException e) {
@@ -98,7 +101,7 @@ final class StagingDirectory {
         }
     }
 
-    /** Removes a file; a mounted one stays, and is empty. */
+    /** Deletes a file. A mounted file is emptied instead. */
     void remove(String path) throws IOException {
         try {
             folder.delete(path);
@@ -107,7 +110,7 @@ final class StagingDirectory {
         }
     }
 
-    /** A file that is mounted by itself, as containers have them, can't be replaced, but written. */
+    /** A file that is itself a mount point, as in containers, can be overwritten but not replaced. */
     static void overwrite(Path file, byte[] value, FileSystemException otherwise) throws IOException {
         if (!Files.isRegularFile(file) || !Files.isWritable(file)) {
             throw otherwise;
@@ -121,7 +124,7 @@ final class StagingDirectory {
         }
     }
 
-    /** Forgets what has no place. */
+    /** Discards the staged files that were not moved into place. */
     void clear() throws IOException {
         if (!Files.isDirectory(stage)) {
             return;

@@ -59,10 +59,10 @@ import picocli.CommandLine.Parameters;
 public final class SyncCommand extends ClientCommand {
     private static final Duration FOR_EVER = Duration.ofDays(36_500);
     private static final long PAUSE_SECONDS = 2;
-    /** When the servers don't let this read any more, until somebody has done something about it. */
+    /** The retry delay after read permission is lost, which needs an operator to fix. */
     private static final long PAUSE_SECONDS_SHUT = 5;
 
-    /** How often to look whether all files are there. */
+    /** The interval for checking that all files exist. */
     private static final Duration LOOK = Duration.ofSeconds(3);
 
     @Mixin
@@ -99,19 +99,19 @@ public final class SyncCommand extends ClientCommand {
 
     private final SortedMap<String, RemoteValues.Value> values = new TreeMap<>();
     private KeyName from = new KeyName("", "");
-    /** Why the servers don't let this read, as far as it was told since there was news. */
+    /** The last reported reason for denied access, since the last update. */
     private String shutBecause = "";
-    /** People know what this waits for. */
+    /** Whether the user has been informed of what the command is waiting for. */
     private boolean told;
-    /** Keys of which it was told that they are no files. */
+    /** The keys already reported as not representable as files. */
     private final Set<String> leftOut = new HashSet<>();
 
-    /** An earlier process has left the command to be run. */
+    /** Whether an earlier process left the command pending. */
     private boolean due;
-    /** Null if a folder is followed, or nobody knows yet. */
+    /** Null if a folder is mirrored, or if that is not known yet. */
     private @Nullable FileMirror single;
 
-    /** Null until the folder could be made. */
+    /** Null until the directory has been created. */
     private @Nullable FolderLock lock;
 
     @Override
@@ -182,12 +182,12 @@ public final class SyncCommand extends ClientCommand {
         }
     }
 
-    /** With the token or login that there is now. */
+    /** Returns a client with the current token or login. */
     private ApiClient renewed(ApiClient client) {
         try {
             return api.client();
         } catch (CliException e) {
-            return client; // somebody is just replacing the file
+            return client; // The file is being replaced.
         }
     }
 
@@ -207,30 +207,32 @@ public final class SyncCommand extends ClientCommand {
                     name.namespace(), name.key().substring(0, name.key().length() - key.length()));
             single = new FileMirror((Files.isDirectory(dir) ? dir.resolve(key) : dir).toAbsolutePath(), key);
         }
-        if (single != null) { // also when the key is gone
+        if (single != null) { // Also applies if the key has been deleted.
             return single;
         }
         from = ImportCommand.folder(namespace);
-        dir = Files.isDirectory(dir) ? dir.toRealPath() : dir; // Java makes no directory where a link to one is
+        dir = Files.isDirectory(dir)
+                ? dir.toRealPath()
+                : dir; // Java cannot create a directory where a link to one exists.
         lock = lock == null ? FolderLock.take(dir, this::say) : lock;
         return DirectoryMirror.open(dir, from.toString(), overwrite, this::say);
     }
 
-    /** Whether it is one, and no folder. */
+    /** Returns whether the name is a key rather than a folder. */
     private static boolean isKey(ApiClient client, KeyName name) throws InterruptedException {
         KeyName folder = new KeyName(name.namespace(), name.key() + "/");
         return RemoteValues.read(client, name).byKey().containsKey("")
                 && RemoteValues.read(client, folder).byKey().isEmpty();
     }
 
-    /** Where to note that the command has to run. */
+    /** Returns the marker file for a pending command. */
     private Path mark(KeptFiles mirror) {
         return mirror instanceof FileMirror one
                 ? one.file().resolveSibling(".." + one.file().getFileName() + ".due")
                 : dir.toAbsolutePath().resolve(ChangeHook.DUE);
     }
 
-    /** Tells the same only once. */
+    /** Prints a message unless it repeats the previous one. */
     private String tell(String before, String now) {
         if (!now.equals(before)) {
             say(now + "; the files are unchanged, retrying");
@@ -256,12 +258,12 @@ public final class SyncCommand extends ClientCommand {
         }
     }
 
-    /** Returns when everything has to be read again. */
+    /** Applies changes until a full reload is needed. */
     private void follow(ApiClient client, String zxid, KeptFiles mirror, ChangeHook hook) throws InterruptedException {
         ChangeStream stream = new ChangeStream(client, from.ofNamespace() + "/events", this::say);
         stream.resumeBehind(zxid);
         stream.lookFor(FOR_EVER);
-        stream.inPauses(LOOK, () -> updateOnEvent(mirror, hook)); // somebody may have deleted a file
+        stream.inPauses(LOOK, () -> updateOnEvent(mirror, hook)); // A file may have been deleted.
         stream.follow(event -> {
             if (event.type().equals("resync")) {
                 say(ChangeStream.reason(event) + ": reloading all keys");
@@ -273,7 +275,7 @@ public final class SyncCommand extends ClientCommand {
             }
             shutBecause = "";
             take(event, content);
-            // only the last event of a transaction has an id of its own; before it, the files would not fit each other
+            // Only a transaction's last event has its own ID. Before it, the files would be inconsistent.
             if (!event.id().isEmpty()
                     && Long.parseLong(event.id()) >= content.path("zxid").asLong()) {
                 updateOnEvent(mirror, hook);
@@ -299,7 +301,7 @@ public final class SyncCommand extends ClientCommand {
         int version = content.path("version").asInt();
         RemoteValues.Value present = values.get(name);
         if (present != null && version <= present.version()) {
-            return; // it was read before, with what came later
+            return; // An earlier read already included this and later changes.
         } else if (event.type().equals("delete")) {
             values.remove(name);
         } else {
@@ -308,10 +310,10 @@ public final class SyncCommand extends ClientCommand {
     }
 
     /**
-     * One file that is kept like one key. It leaves nothing beside it, so several may lie in one directory, and that
-     * need not be writable if the file is.
+     * One file that mirrors one key. It creates no other files, so several can share a directory, which need not be
+     * writable if the file is.
      *
-     * @param key among the values
+     * @param key the key within the values
      */
     private record FileMirror(Path file, String key) implements KeptFiles {
         @Override
@@ -324,14 +326,14 @@ public final class SyncCommand extends ClientCommand {
             return false;
         }
 
-        /** Without the key the file stays as it is. */
+        /** Leaves the file unchanged if the key is absent. */
         @Override
         public List<String> update(SortedMap<String, byte[]> values) throws IOException {
             byte[] value = values.get(key);
             if (value == null || (Files.isRegularFile(file) && Arrays.equals(Files.readAllBytes(file), value))) {
                 return List.of();
             }
-            Path there = Files.exists(file) ? file.toRealPath() : file; // who links to it wants to keep the link
+            Path there = Files.exists(file) ? file.toRealPath() : file; // Preserve a link to the file.
             Path fresh = there.resolveSibling("." + there.getFileName() + ".latchkey-new");
             try {
                 RetryingFileOps.delete(fresh);
@@ -345,39 +347,41 @@ public final class SyncCommand extends ClientCommand {
         }
     }
 
-    /** Files that are kept like keys. */
+    /** Files that mirror keys. */
     static interface KeptFiles {
-        /** Whether nothing has been made yet. */
+        /** Returns whether nothing has been created yet. */
         boolean isEmpty();
 
-        /** Whether an earlier process was killed while it changed files; now all of them are changed. */
+        /** Returns whether an update interrupted in an earlier process has now been completed. */
         boolean isResumed();
 
         /**
-         * Makes the files be like these values.
+         * Updates the files to match the values.
          *
-         * @return the paths that have changed
+         * @return the changed paths
          */
         List<String> update(SortedMap<String, byte[]> values) throws IOException;
     }
 
     /**
-     * Keeps a folder for one process, and tells others which one that is. The lock ends with the process, however it
-     * ends. Its file stays, since whoever deletes it could delete the lock of the next.
+     * Locks a directory for one process and identifies that process to others. The lock is released however the process
+     * exits. The file is never deleted, because that could remove the next holder's lock.
      */
     record FolderLock(FileChannel file) implements AutoCloseable {
         static final String NAME = ".latchkey-sync.lock";
 
-        /** Behind all that the file says, since Windows lets nobody read what is locked. */
+        /**
+         * The offset of the locked region, beyond the file's content, because Windows blocks reads of locked regions.
+         */
         private static final long PLACE = Long.MAX_VALUE - 1;
 
         private static final int TEXT_BYTES_MAX = 200;
 
         /**
-         * Takes a folder, which is made if it is missing.
+         * Locks a directory, creating it if it is missing.
          *
-         * @param say is told where a file system has no locks: then people have to see to it themselves
-         * @throws CliException if another process has it
+         * @param say receives a warning if the file system does not support locks
+         * @throws CliException if another process holds the lock
          */
         static FolderLock take(Path folder, Consumer<String> say) throws IOException {
             Files.createDirectories(folder);
@@ -398,12 +402,12 @@ public final class SyncCommand extends ClientCommand {
             }
         }
 
-        /** Null if another has it. */
+        /** Returns null if the lock is already held. */
         private static @Nullable Object tryLock(FileChannel file, Path folder, Consumer<String> say) {
             try {
                 return file.tryLock(PLACE, 1, false);
             } catch (OverlappingFileLockException e) {
-                return null; // within this process
+                return null; // Held within this process.
             } catch (IOException e) {
                 say.accept("the file system of " + folder + " does not support locking (" + e.getMessage()
                         + "); make sure that no other 'latchkey sync' uses this directory");
@@ -415,7 +419,7 @@ public final class SyncCommand extends ClientCommand {
             ByteBuffer text = ByteBuffer.allocate(TEXT_BYTES_MAX);
             file.read(text, 0);
             String said = StandardCharsets.UTF_8.decode(text.flip()).toString().strip();
-            // it was written when the folder was taken
+            // The file was written when the lock was acquired.
             Instant since =
                     Files.getLastModifiedTime(folder.resolve(NAME)).toInstant().truncatedTo(ChronoUnit.SECONDS);
             return said.isEmpty() ? "just started" : said + " since " + since;

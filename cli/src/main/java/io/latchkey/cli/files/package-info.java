@@ -1,4 +1,4 @@
-/** Commands that turn keys into files and files into keys: at once, as a plan, or for as long as they run. */
+/** Commands that convert between keys and files: once, as a plan, or continuously. */
 @NullMarked
 package io.latchkey.cli.files;
 

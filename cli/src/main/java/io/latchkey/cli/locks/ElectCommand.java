@@ -136,8 +136,8 @@ public final class ElectCommand extends PrintingCommand {
     }
 
     /**
-     * Prints who leads, until this process is ended. Asks when the servers report a change, and repeatedly while there
-     * is no connection.
+     * Prints the leader until the process is terminated. Queries it when the servers report a change, and repeatedly
+     * while disconnected.
      */
     private int observe(LockClient client, LockedProcessRunner runs) throws InterruptedException {
         Semaphore news = new Semaphore(0);

@@ -115,7 +115,8 @@ public final class LockCommand extends ClientCommand {
         } catch (LockUnavailableException e) {
             if (runs.ending()) {
                 return ExitCode.INTERRUPTED;
-            } else if (client.state() == ConnectionState.CONNECTED) { // there is a server, so this has another reason
+            } else if (client.state()
+                    == ConnectionState.CONNECTED) { // A server is reachable, so the failure has another cause.
                 throw LockedProcessOptions.notGranted(e);
             }
             throw e;
@@ -140,7 +141,7 @@ public final class LockCommand extends ClientCommand {
         Optional<MultiLease> granted = onlyIfFree
                 ? locks.tryAcquire()
                 : timeout != null ? locks.tryAcquire(timeout) : Optional.of(locks.acquire());
-        // one transaction made all entries, so their tokens are the same
+        // One transaction created all entries, so they share a fencing token.
         return granted.map(lease -> held(lease.tokens().get(0), lease.lost(), lease::releaseAsync));
     }
 

@@ -97,13 +97,13 @@ final class LockedProcessOptions {
     }
 
     /**
-     * How to connect.
+     * Builds the client options.
      *
-     * @throws IllegalArgumentException if an option is wrong
-     * @throws CliException if a file is wrong
+     * @throws IllegalArgumentException if an option is invalid
+     * @throws CliException if a file is invalid
      */
     private ClientOptions client(Duration atMost) throws InterruptedException {
-        // a long session timeout suggests a busy host, which may also be slow to connect
+        // A long session timeout suggests a busy host, which may also be slow to connect.
         Duration connect =
                 atMost.isZero() ? longer(session.dividedBy(2), CONNECT_DEFAULT) : longer(atMost, CONNECT_MIN);
         PortDiscovery.Clients ports = PortDiscovery.clients(servers, tls, signIn, connect);
@@ -112,7 +112,7 @@ final class LockedProcessOptions {
         ClientOptions.Builder options =
                 ClientOptions.builder(servers).sessionTimeout(session).connectTimeout(connect);
         if (!atMost.isZero() && atMost.compareTo(options.build().requestTimeout()) < 0) {
-            options.requestTimeout(atMost); // otherwise retries during an outage would outlast --timeout
+            options.requestTimeout(atMost); // Otherwise retries during an outage would outlast --timeout.
         }
         signIn.addTo(options, tls, PortDiscovery.login(servers, tls, signIn));
         return options.build();

@@ -32,9 +32,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a command of the user while something is held. It handles signals (Ctrl-C, SIGTERM) from its creation until it
- * is closed: first the command ends, then the lock is given back, then the client is closed. So nobody has to wait
- * until a session times out.
+ * Runs a user's command while a lock or leadership is held. From creation until it is closed, it handles Ctrl-C and
+ * SIGTERM by terminating the command, releasing the lock and closing the client, so that other clients need not wait
+ * for a session timeout.
  */
 public final class LockedProcessRunner implements AutoCloseable {
     private static final long RELEASE_MILLIS = 5_000;
@@ -48,12 +48,12 @@ public final class LockedProcessRunner implements AutoCloseable {
     private volatile @Nullable Running running;
 
     /**
-     * What is held while the command runs.
+     * The lock or leadership held while the command runs.
      *
-     * @param what      its name for people, such as "the lock a"
-     * @param variables for the command's environment
-     * @param lost      completes if it is lost
-     * @param release   gives it back
+     * @param what a display name, such as "the lock a"
+     * @param variables additions to the command's environment
+     * @param lost completes if it is lost
+     * @param release releases it
      */
     record Held(
             String what,
@@ -64,10 +64,10 @@ public final class LockedProcessRunner implements AutoCloseable {
     private record Running(ChildCommand child, Held held) {}
 
     /**
-     * Begins to listen to signals.
+     * Installs the signal handling.
      *
-     * @param client is closed together with this object
-     * @param say    tells people
+     * @param client closed together with this object
+     * @param say receives messages for the user
      */
     LockedProcessRunner(LockClient client, LockedProcessOptions options, Consumer<String> say) {
         this.client = client;
@@ -76,7 +76,9 @@ public final class LockedProcessRunner implements AutoCloseable {
         Runtime.getRuntime().addShutdownHook(onSignal);
     }
 
-    /** Runs a command to its end, or until the hold is lost; gives the hold back. Returns one of {@link ExitCode}. */
+    /**
+     * Runs a command until it exits or the lock is lost, and then releases the lock. Returns one of {@link ExitCode}.
+     */
     int run(List<String> command, Held held) throws InterruptedException {
         try {
             ChildCommand child = start(command, held);
@@ -86,12 +88,12 @@ public final class LockedProcessRunner implements AutoCloseable {
         }
     }
 
-    /** Whether this process was told to end. Then this is the reason of everything that fails now. */
+    /** Returns whether this process is terminating, which explains any failure from then on. */
     boolean ending() {
         return ending;
     }
 
-    /** Null if this process is ending. */
+    /** Returns null if this process is terminating. */
     private @Nullable ChildCommand start(List<String> command, Held held) {
         lock.lock();
         try {
@@ -137,7 +139,7 @@ public final class LockedProcessRunner implements AutoCloseable {
     private void end() {
         lock.lock();
         try {
-            ending = true; // no command is started from now on
+            ending = true; // No further command is started.
         } finally {
             lock.unlock();
         }
@@ -155,16 +157,13 @@ public final class LockedProcessRunner implements AutoCloseable {
         client.close();
     }
 
-    /**
-     * Gives the lock back, and waits a moment for the servers to confirm. If they don't, it is given back when the
-     * session ends.
-     */
+    /** Releases the lock and waits briefly for confirmation. Otherwise it is released when the session ends. */
     private static void release(Held held) throws InterruptedException {
         CompletionStage<Boolean> released = held.release().get();
         try {
             released.toCompletableFuture().get(RELEASE_MILLIS, TimeUnit.MILLISECONDS);
         } catch (ExecutionException | TimeoutException e) {
-            return; // the client goes on trying until it is closed; that ends the session, and so the hold
+            return; // The client keeps retrying until it is closed, which ends the session and releases the lock.
         }
     }
 
@@ -174,18 +173,18 @@ public final class LockedProcessRunner implements AutoCloseable {
         try {
             Runtime.getRuntime().removeShutdownHook(onSignal);
         } catch (IllegalStateException e) {
-            return; // a signal is already ending this process, and its shutdown hook does the rest
+            return; // A signal is already terminating this process, and the shutdown hook does the rest.
         }
     }
 
-    /** A command of the user's that runs with our terminal. Any thread. */
+    /** A user's command that inherits this process's terminal. Thread-safe. */
     public record ChildCommand(Process process, Duration killAfter) {
         /**
          * Starts a command.
          *
-         * @param variables to add to its environment
-         * @param killAfter how long it may take to end when asked to
-         * @param afterDeath how long it may take if this program dies
+         * @param variables additions to its environment
+         * @param killAfter the grace period after a termination request
+         * @param afterDeath the grace period if this process crashes
          */
         public static ChildCommand start(
                 List<String> command, Map<String, String> variables, Duration killAfter, Duration afterDeath) {
@@ -203,7 +202,7 @@ public final class LockedProcessRunner implements AutoCloseable {
             }
         }
 
-        /** Java names the program once more, and the system's number for the error. */
+        /** Strips the program name and error number from Java's message. */
         private static String why(IOException failure) {
             String message = String.valueOf(failure.getMessage());
             if (message.matches("(?s).*error[=:] ?2\\b.*")) {
@@ -218,9 +217,9 @@ public final class LockedProcessRunner implements AutoCloseable {
         }
 
         /**
-         * Ends the command and all processes that it has started.
+         * Terminates the command and all its descendants.
          *
-         * @return those that can't be ended, since they belong to another user
+         * @return the processes that belong to another user and cannot be terminated
          */
         List<ProcessHandle> stop() throws InterruptedException {
             return KeeperWatch.endAll(process.toHandle(), killAfter);
@@ -228,20 +227,20 @@ public final class LockedProcessRunner implements AutoCloseable {
     }
 
     /**
-     * Ends a command when this program dies without being able to do it, as by the kernel's out-of-memory killer: the
-     * lock goes to somebody else then. A small shell waits for the end of its input, which comes with the end of this
-     * process; where there is no shell, {@link KeeperProgram}.
+     * A watchdog that terminates the command if this process dies abruptly, for example through the OOM killer, because
+     * the lock then passes to another client. A small shell script waits for its input to close, which happens when
+     * this process exits. Without a shell, {@link KeeperProgram} is used.
      */
     record KeeperWatch(Process watcher) {
-        /** What it hears when there is nothing to watch any more. */
+        /** The message that makes the watchdog exit. */
         static final String OVER = "over";
 
         private static final String SCRIPT = "keeper-watch.sh";
 
         /**
-         * Starts it, before there is a command.
+         * Starts the watchdog before the command.
          *
-         * @param killAfter how long the command and what it has started may take to end
+         * @param killAfter the grace period for the command and its descendants
          */
         static KeeperWatch start(Duration killAfter) {
             String seconds = Long.toString(Math.max(1, killAfter.toSeconds()));
@@ -266,7 +265,7 @@ public final class LockedProcessRunner implements AutoCloseable {
             }
         }
 
-        /** The same Java as this, with as little as it can do with. */
+        /** Returns a command line for the same JVM with minimal resources. */
         static List<String> inJava(String seconds) throws IOException {
             String java = ProcessHandle.current().info().command().orElse("java");
             URL program =
@@ -288,12 +287,12 @@ public final class LockedProcessRunner implements AutoCloseable {
             }
         }
 
-        /** From now on it ends that process if this one dies. */
+        /** Makes the watchdog terminate that process if this one dies. */
         void over(long pid) {
             tell(Long.toString(pid));
         }
 
-        /** There is no command to end any more. */
+        /** Stops the watchdog once the command has exited. */
         void end() {
             tell(OVER);
         }
@@ -304,15 +303,15 @@ public final class LockedProcessRunner implements AutoCloseable {
                 ear.write((word + "\n").getBytes(StandardCharsets.UTF_8));
                 ear.flush();
             } catch (IOException e) {
-                watcher.destroy(); // somebody has killed it, so it can't hear
+                watcher.destroy(); // The watchdog was killed and cannot receive the message.
             }
         }
 
-        /** Does what {@code keeper-watch.sh} does, in a process of its own, where there is no shell. */
+        /** The equivalent of {@code keeper-watch.sh} in a separate process, for systems without a shell. */
         static final class KeeperProgram {
             private KeeperProgram() {}
 
-            /** @param args the seconds that all may take to end */
+            /** @param args the grace period, in seconds */
             public static void main(String[] args) throws IOException, InterruptedException {
                 stayUntilEndOf(Thread.currentThread());
                 BufferedReader in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
@@ -327,8 +326,8 @@ public final class LockedProcessRunner implements AutoCloseable {
             }
 
             /**
-             * Ctrl-C reaches all programs at a console, and the one that is watched may need this one until it has
-             * ended.
+             * Survives Ctrl-C, which reaches every process on the console, because the watched process may still need
+             * the watchdog.
              */
             private static void stayUntilEndOf(Thread watching) {
                 Runtime.getRuntime()
@@ -345,14 +344,14 @@ public final class LockedProcessRunner implements AutoCloseable {
         }
 
         /**
-         * Asks a process and all that it has started to end (SIGTERM), but for those that have detached themselves, as
-         * daemons do, and kills them (SIGKILL) if they take too long. Windows knows no asking.
+         * Sends SIGTERM to a process and its descendants, except detached ones such as daemons, and SIGKILL after the
+         * grace period. Windows has no graceful termination.
          *
-         * @return those that can't be ended, since they belong to another user; all others have ended
+         * @return the processes that belong to another user and cannot be terminated; all others have exited
          */
         static List<ProcessHandle> endAll(ProcessHandle root, Duration killAfter) throws InterruptedException {
-            // Looks for the processes first: when the command has ended, nothing shows that they were its children. The
-            // command is asked to end before them, so that a script does not go on with its next line.
+            // List the descendants first, because they cannot be found once the command has exited. Signal the command
+            // before them, so that a script does not continue with its next line.
             List<ProcessHandle> all = from(root).toList();
             all.forEach(ProcessHandle::destroy);
             CompletableFuture<?>[] ends =

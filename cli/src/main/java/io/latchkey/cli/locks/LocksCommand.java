@@ -40,10 +40,7 @@ import picocli.CommandLine.Parameters;
 public final class LocksCommand extends ApiCommand {
     private static final String CLEAR = "\033[H\033[2J";
     private static final long PAUSE_MILLIS = 1_000;
-    /**
-     * The node that answers may lag behind the node that has told of a change. So it must answer with everything that
-     * was committed.
-     */
+    /** Requests a linearizable read, because the responding server may lag behind the one that reported the change. */
     private static final String NEWEST = "&consistency=linearizable";
 
     @Parameters(arity = "0..1", paramLabel = "NAME", description = "Lock name, or a znode path starting with /.")
@@ -76,15 +73,15 @@ public final class LocksCommand extends ApiCommand {
     @Mixin
     private final ForcedReleaseRequest forcing = new ForcedReleaseRequest();
 
-    /** With {@code --watch}. */
+    /** The last output of {@code --watch}. */
     private JsonNode shown = MissingNode.getInstance();
 
-    /** Whether no node could answer the last time. */
+    /** Whether no server could respond last time. */
     private boolean troubled;
 
-    /** Which locks come first. */
+    /** The sort order of locks. */
     enum Order {
-        /** Locks with the longest queues first. */
+        /** Longest queue first. */
         waiting,
         /** Sorted by name. */
         name
@@ -149,7 +146,7 @@ public final class LocksCommand extends ApiCommand {
 
     private void again(JsonNode answer) {
         if (asJson()) {
-            out().println(answer); // one line each
+            out().println(answer); // One line per update.
         } else {
             if (Ansi.AUTO.enabled()) {
                 out().print(CLEAR);
@@ -249,14 +246,14 @@ public final class LocksCommand extends ApiCommand {
         return owner.isEmpty() ? "session " + entry.path("session").asText() : owner;
     }
 
-    /** Shows the locks, and again whenever one has changed. A node tells when any has. Ends with the thread. */
+    /** Shows the locks, and again whenever a server reports a change. Runs until the thread ends. */
     private Answer follow(String address) throws InterruptedException {
         shown = client().get(address);
         again(shown);
         ChangeStream events = new ChangeStream(client(), "/locks/events", this::note);
         while (true) {
             events.follow(event -> !event.type().equals("locks") || look(address + NEWEST));
-            TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS); // then opens a new stream, which begins with an event
+            TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS); // Then open a new stream, which starts with an event.
         }
     }
 
@@ -266,7 +263,7 @@ public final class LocksCommand extends ApiCommand {
         }
     }
 
-    /** Shows the locks if they have changed. False if no node can answer. */
+    /** Shows the locks if they have changed. Returns false if no server can respond. */
     private boolean look(String address) {
         try {
             JsonNode answer = client().get(address);
@@ -288,7 +285,7 @@ public final class LocksCommand extends ApiCommand {
         return !troubled;
     }
 
-    /** Options of {@code latchkey locks} that take a lock away from its holder. */
+    /** The options of {@code latchkey locks} that force-release a lock. */
     private static final class ForcedReleaseRequest {
         @Option(
                 names = "--force-release",
@@ -321,7 +318,7 @@ public final class LocksCommand extends ApiCommand {
         @Mixin
         private final AdminKeyOption adminKey = new AdminKeyOption();
 
-        /** What is wrong with these options; null if nothing is. */
+        /** Returns why the options are invalid, or null if they are valid. */
         @Nullable
         String problem(@Nullable String name, boolean watch) {
             if (!wanted) {
@@ -339,7 +336,7 @@ public final class LocksCommand extends ApiCommand {
             return author.isBlank() ? "--force-release requires --author, which is recorded with the reason" : null;
         }
 
-        /** The entry that the options mean, among those in an answer of the API. */
+        /** Selects the entry that the options identify from an API response. */
         JsonNode choose(JsonNode lock, String name) {
             String wantedToken = token;
             if (wantedToken == null) {

@@ -1,4 +1,4 @@
-/** Commands for locks and elections, and the run of a program under one. */
+/** Commands for locks and elections, including running a process under them. */
 @NullMarked
 package io.latchkey.cli.locks;
 

@@ -13,22 +13,22 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Writes an application as Apollo's portal imports it.
+ * Writes an application in the import format of Apollo's portal.
  *
- * @param application  its id there
- * @param environment  as the portal has it
- * @param cluster      of that environment
- * @param ofNamespaces the items of each namespace, by its name
+ * @param application its Apollo app ID
+ * @param environment the environment as named in the portal
+ * @param cluster the cluster in that environment
+ * @param ofNamespaces the items of each namespace, by name
  */
 public record ApolloArchive(
         String application, String environment, String cluster, SortedMap<String, Map<String, String>> ofNamespaces) {
-    /** Who owns all in a portal that is new. */
+    /** The default owner in a new portal. */
     private static final String OWNER = "apollo";
 
     /**
-     * Where to put a namespace in Apollo.
+     * The destination of a namespace in Apollo.
      *
-     * @param name empty for an application with all its namespaces
+     * @param name empty for an application with all of its namespaces
      */
     public record Place(String application, String environment, String cluster, String name) {
         public static Place parse(String text) {
@@ -47,17 +47,17 @@ public record ApolloArchive(
         }
     }
 
-    /** A document has one item. */
+    /** A document has a single item. */
     public static Map<String, String> document(byte[] text) {
         return Map.of(ApolloExport.ApolloItems.CONTENT, new String(text, StandardCharsets.UTF_8));
     }
 
-    /** Whether a key or namespace of that name is one document to Apollo. */
+    /** Returns whether Apollo treats a key or namespace with this name as one document. */
     public static boolean isDocument(String name) {
         return ApolloExport.ApolloItems.isDocument(name);
     }
 
-    /** The files of the archive. */
+    /** Returns the files of the archive. */
     public SortedMap<String, byte[]> files() {
         SortedMap<String, byte[]> files = new TreeMap<>();
         String folder = OWNER + "/" + application + "/";
@@ -73,7 +73,7 @@ public record ApolloArchive(
         ofNamespaces.forEach((name, items) -> {
             boolean isDocument = isDocument(name);
             String format = isDocument ? name.substring(name.lastIndexOf('.') + 1) : "properties";
-            put( // without a comment, the portal refuses it
+            put( // The portal rejects it without a comment.
                     files,
                     application + "+" + name + ".appnamespace.metadata",
                     named(name).put("format", format).put("isPublic", false).put("comment", ""));

@@ -22,20 +22,22 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Reads what Apollo's portal has exported: all of it, one application, or one namespace. */
+/** Reads an export from Apollo's portal: everything, one application or one namespace. */
 public final class ApolloExport {
     private static final String METADATA = ".metadata";
-    /** {@code OWNER/APPLICATION/ENVIRONMENT/APPLICATION+CLUSTER+NAMESPACE}; the folders are missing in a lone file. */
+    /**
+     * Matches {@code OWNER/APPLICATION/ENVIRONMENT/APPLICATION+CLUSTER+NAMESPACE}. A single file has no directories.
+     */
     private static final Pattern FILE = Pattern.compile("(?:(?:.*/)?([^/]+)/)?([^/+]+)\\+([^/+]+)\\+([^/]+)");
 
     private static final Pattern IN_FOLDERS = Pattern.compile("(?:.*/)?([^/+]+)/[^/+]+/\\1\\+[^/+]+\\+[^/]+");
     private static final String PROPERTIES = ".properties";
-    /** Behind what an editor, or a chat, may have put before it. */
+    /** Matches the start of an item list, allowing for a prefix that an editor or chat tool may have added. */
     private static final Pattern DAMAGED = Pattern.compile("(?:\\s|`|json|//.*+)*+\\[\\s*+\\{");
 
     private ApolloExport() {}
 
-    /** Whether these files can be nothing else. */
+    /** Returns whether the files can only be an Apollo export. */
     public static boolean isOne(SortedMap<String, byte[]> files) {
         return files.keySet().stream().anyMatch(path -> IN_FOLDERS.matcher(path).matches())
                 || (!files.isEmpty()
@@ -43,7 +45,7 @@ public final class ApolloExport {
                                 .allMatch(file -> ApolloItems.read(file.getKey(), file.getValue()) != null));
     }
 
-    /** @param leftOut is told of files that are no namespaces */
+    /** @param leftOut receives the files that are not namespaces */
     public static List<ApolloNamespace> read(SortedMap<String, byte[]> files, Consumer<String> leftOut) {
         Map<String, String> owners = owners(files);
         List<ApolloNamespace> namespaces = new ArrayList<>();
@@ -72,8 +74,8 @@ public final class ApolloExport {
     }
 
     /**
-     * The applications that share namespaces, by the names of these. Empty for {@code APPLICATION+NAMESPACE}, which
-     * that application has for itself.
+     * Returns the owner of each shared namespace, by name. The owner is empty for {@code APPLICATION+NAMESPACE}, which
+     * is private to that application.
      */
     private static Map<String, String> owners(SortedMap<String, byte[]> files) {
         Map<String, String> owners = new TreeMap<>();
@@ -99,7 +101,7 @@ public final class ApolloExport {
         if (items != null) {
             return items;
         }
-        // before version 2, files are what they are called
+        // Before version 2, a file's content matches its extension.
         String text;
         try {
             text = StandardCharsets.UTF_8
@@ -132,11 +134,11 @@ public final class ApolloExport {
     }
 
     /**
-     * The items of a namespace. Since version 2, Apollo's portal writes them as a list in JSON into a file that is
-     * called {@code application.properties} or {@code rules.yml} all the same.
+     * The items of a namespace. Since version 2, Apollo's portal writes them as a JSON list, even in a file named
+     * {@code application.properties} or {@code rules.yml}.
      */
     public static final class ApolloItems {
-        /** The item of a namespace that is a document. */
+        /** The single item of a document namespace. */
         static final String CONTENT = "content";
 
         private static final String PROPERTIES = ".properties";
@@ -144,12 +146,12 @@ public final class ApolloExport {
 
         private ApolloItems() {}
 
-        /** Whether a namespace of that name is one document. */
+        /** Returns whether a namespace with this name is one document. */
         static boolean isDocument(String name) {
             return DOCUMENT.matcher(name).matches();
         }
 
-        /** Null if the file holds something else than a list of items. */
+        /** Returns null if the file is not a list of items. */
         public static @Nullable Map<String, String> read(String file, byte[] content) {
             int first = 0;
             while (first < content.length && content[first] <= ' ' && content[first] >= 0) {
@@ -166,7 +168,7 @@ public final class ApolloExport {
             }
         }
 
-        /** A document of JSON may be such a list by itself, so that it takes more than keys to be one of items. */
+        /** A JSON document may itself be such a list, so keys alone do not identify a list of items. */
         private static boolean isItems(String file, JsonNode list) {
             boolean hasKeys = true;
             boolean isOfApollo = file.endsWith(PROPERTIES);
@@ -178,7 +180,7 @@ public final class ApolloExport {
             return hasKeys && isOfApollo;
         }
 
-        /** Those without a key are comments and empty lines. */
+        /** Items without a key are comments and blank lines. */
         private static Map<String, String> items(JsonNode list) {
             Map<String, String> items = new LinkedHashMap<>();
             for (JsonNode item : list) {

@@ -18,26 +18,26 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A namespace as Apollo has it.
+ * An Apollo namespace.
  *
- * @param application empty if the export does not tell, as the two after it
- * @param name        as applications ask for it
- * @param owner       the application that shares the namespace of that name with all others; empty if there is none
- * @param items       a document has one, {@code content}
+ * @param application empty if the export does not specify it, as are the next two
+ * @param name the name that applications request
+ * @param owner the application that shares the namespace of this name with all others, or empty
+ * @param items the items; a document has only {@code content}
  */
 public record ApolloNamespace(
         String application, String environment, String cluster, String name, String owner, Map<String, String> items) {
     private static final String APPLICATION = "application";
     private static final String DEFAULT_CLUSTER = "default";
 
-    /** As people name it, for {@code --below}. */
+    /** Returns the path used with {@code --below}. */
     String path() {
         return Stream.of(application, environment, cluster, name)
                 .filter(part -> !part.isEmpty())
                 .collect(Collectors.joining("/"));
     }
 
-    /** Whether all applications may have it. */
+    /** Returns whether the namespace is shared with all applications. */
     boolean isShared() {
         return !owner.isEmpty() && owner.equals(application);
     }
@@ -51,9 +51,9 @@ public record ApolloNamespace(
     }
 
     /**
-     * Where its applications look for it.
+     * Returns where its applications look for it.
      *
-     * @param base our namespace of the application
+     * @param base the application's Latchkey namespace
      */
     String place(String base) {
         return isShared()
@@ -84,20 +84,20 @@ public record ApolloNamespace(
     }
 
     /**
-     * Items, which are names and texts, as keys that give applications the same names and texts. Not each name can be a
-     * key, and not each key means its name: {@code a/b} is a folder, and {@code quartz.properties} a file. Such items
-     * go together into a file, in which any name can stand.
+     * Converts items to keys that give applications the same names and values. Not every name is a valid key or keeps
+     * its meaning as one: {@code a/b} is a folder, and {@code quartz.properties} is a file. Such items are collected in
+     * one file, which can hold any name.
      *
-     * @param values  by key
-     * @param inFile  names of the items in {@link #FILE}
-     * @param leftOut names of those that no application would get, since they say something within files
+     * @param values the values by key
+     * @param inFile the names of the items in {@link #FILE}
+     * @param leftOut the names that no application would receive, because they are directives within files
      */
     static record ItemKeys(SortedMap<String, byte[]> values, List<String> inFile, List<String> leftOut) {
         static final String FILE = "application.properties";
 
         private static final Pattern WITHIN_FILES =
                 Pattern.compile("spring\\.config\\.activate\\..*|spring\\.profiles(\\[.*)?");
-        /** Of such a value, applications don't get the line end. */
+        /** Applications do not receive the line break of such a value. */
         private static final Pattern LINE = Pattern.compile("[^\\r\\n]*[\\r\\n]+");
 
         static ItemKeys of(Map<String, String> items) {
@@ -106,7 +106,7 @@ public record ApolloNamespace(
                             .matcher(name.replaceAll("[-_]", "").toLowerCase(Locale.ROOT))
                             .matches())
                     .toList();
-            // a list is read whole: from the file, or from keys
+            // A list is read as a whole, either from the file or from keys.
             Set<String> lists = items.entrySet().stream()
                     .filter(item -> !isKey(item.getKey(), item.getValue()))
                     .map(item -> list(item.getKey()))
@@ -138,7 +138,7 @@ public record ApolloNamespace(
 
         private static boolean isKey(String name, String value) {
             return !name.contains("/")
-                    && !name.equals(".value") // stands for a folder where keys are files
+                    && !name.equals(".value") // Stands for a folder when keys are stored as files.
                     && new ConfigKey("n", name).problem() == null
                     && ValueFormat.ofKey(name) == ValueFormat.ANY
                     && !LINE.matcher(value).matches()
@@ -146,7 +146,7 @@ public record ApolloNamespace(
                     && new String(value.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8).equals(value);
         }
 
-        /** A line of a file of properties, in UTF-8. */
+        /** Formats a line of a UTF-8 properties file. */
         private static String line(String name, String value) {
             StringBuilder line = new StringBuilder();
             escape(name, true, line);

@@ -13,11 +13,11 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which namespaces of an export are wanted.
+ * Selects the namespaces to import from an export.
  *
- * @param to          our namespace for an application or for a single namespace of it; null for those that applications
- *                    look for
- * @param below       an application, with environment, cluster and namespace as far as they matter; empty for all
+ * @param to the target namespace for an application or one of its namespaces, or null for those in which applications
+ *     look
+ * @param below an application, optionally with environment, cluster and namespace; empty for all
  * @param environment empty if there is only one
  */
 public record ApolloNamespaceFilter(@Nullable KeyName to, String below, String environment) {
@@ -26,9 +26,9 @@ public record ApolloNamespaceFilter(@Nullable KeyName to, String below, String e
     }
 
     /**
-     * Those that are wanted.
+     * Returns the selected namespaces.
      *
-     * @param say is told of those that can't be had
+     * @param say receives a message for each namespace that cannot be imported
      */
     public List<ApolloNamespace> of(List<ApolloNamespace> all, Consumer<String> say) {
         List<ApolloNamespace> chosen = all.stream()
@@ -71,7 +71,7 @@ public record ApolloNamespaceFilter(@Nullable KeyName to, String below, String e
         return true;
     }
 
-    /** Each in the namespace in which its applications look for it. */
+    /** Maps each namespace to the one in which its applications look for it. */
     public List<ImportBatch> placed(List<ApolloNamespace> chosen) {
         Map<String, ApolloNamespace> byPlace = new TreeMap<>();
         for (ApolloNamespace each : chosen) {

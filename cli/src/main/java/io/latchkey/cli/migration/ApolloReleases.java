@@ -16,7 +16,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** What applications have, as Apollo's config service tells it: an export has edits too that nobody has released. */
+/** Reads the released values from Apollo's config service, because an export also contains unreleased edits. */
 public final class ApolloReleases {
     private static final Duration WAIT = Duration.ofSeconds(15);
     private static final int OK = 200;
@@ -32,7 +32,7 @@ public final class ApolloReleases {
         this.service = service.toString().replaceAll("/+$", "");
     }
 
-    /** @param say is told of each namespace that is not as it was exported */
+    /** @param say receives a message for each namespace that differs from the export */
     public ApolloNamespace released(ApolloNamespace exported, Consumer<String> say) throws InterruptedException {
         if (exported.application().isEmpty()) {
             throw new CliException(
@@ -42,7 +42,7 @@ public final class ApolloReleases {
         }
         Map<String, String> released = ask(exported.application(), exported);
         if (!exported.owner().isEmpty() && !exported.isShared()) {
-            // the service answers with what all have, under the values of the application's own
+            // The service returns the shared values overlaid with the application's own.
             ask(exported.owner(), exported).forEach((name, value) -> {
                 if (!value.equals(exported.items().get(name))) {
                     released.remove(name, value);
@@ -69,7 +69,7 @@ public final class ApolloReleases {
             HttpResponse<String> answer =
                     http.send(HttpRequest.newBuilder(uri).timeout(WAIT).build(), HttpResponse.BodyHandlers.ofString());
             if (answer.statusCode() == NOT_FOUND) {
-                return new TreeMap<>(); // it was never released
+                return new TreeMap<>(); // The namespace was never released.
             } else if (answer.statusCode() != OK) {
                 throw failure(
                         uri,

@@ -8,13 +8,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What a namespace is to get.
+ * The values to import into a namespace.
  *
- * @param to      the namespace, and what all keys begin with
- * @param values  by key
- * @param items   how many things were read, as who has written them counts
- * @param remarks why there are more items than keys, for people
- * @param formats of keys whose names don't tell it
+ * @param to the namespace and key prefix
+ * @param values the values by key
+ * @param items the number of items read, as the source system counts them
+ * @param remarks explanations of why there are more items than keys
+ * @param formats the formats of keys whose names do not imply one
  */
 public record ImportBatch(
         KeyName to, SortedMap<String, byte[]> values, int items, List<String> remarks, Map<String, String> formats) {

@@ -19,12 +19,12 @@ import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import org.snakeyaml.engine.v2.schema.FailsafeSchema;
 
 /**
- * Reads what Nacos' console has exported, and writes what it imports: a file {@code GROUP/DATA-ID} for each data id of
- * a namespace.
+ * Reads and writes the export format of the Nacos console, which has one {@code GROUP/DATA-ID} file per data ID of a
+ * namespace.
  */
 public final class NacosExport {
     static final String METADATA = ".metadata.yml";
-    /** Before Nacos 2 it named applications, and no types. */
+    /** Before Nacos 2, the metadata listed applications and no types. */
     private static final String OLD_METADATA = ".meta.yml";
 
     static final String DEFAULT_GROUP = "DEFAULT_GROUP/";
@@ -33,7 +33,7 @@ public final class NacosExport {
 
     private NacosExport() {}
 
-    /** Whether these files can be nothing else. Before Nacos 2, most exports had no metadata. */
+    /** Returns whether the files can only be a Nacos export. Before Nacos 2, most exports had no metadata. */
     public static boolean isOne(Set<String> paths) {
         return paths.contains(METADATA)
                 || paths.contains(OLD_METADATA)
@@ -41,7 +41,7 @@ public final class NacosExport {
                         && paths.stream().allMatch(path -> path.matches("[^/]+/[^/]+")));
     }
 
-    /** The same files where somebody has unpacked an export, and zipped the folder. */
+    /** Strips the enclosing directory of an export that was unpacked and zipped again. */
     public static SortedMap<String, byte[]> withoutFolder(SortedMap<String, byte[]> files) {
         String folder = files.keySet().stream()
                 .filter(path -> path.matches("[^/]+/\\.meta(data)?\\.yml"))
@@ -56,7 +56,7 @@ public final class NacosExport {
         return inside;
     }
 
-    /** All groups, each where its clients look for it; or one, as its data ids. */
+    /** Reads all groups, each placed where its clients look for it, or one group as plain data IDs. */
     public static ImportBatch read(SortedMap<String, byte[]> files, KeyName to, String below) {
         String group = below.replaceAll("^/+|/+$", "") + "/";
         SortedMap<String, byte[]> values = new TreeMap<>();
@@ -89,7 +89,7 @@ public final class NacosExport {
         return new ImportBatch(to, values, values.size(), remarks(values.keySet()), formats);
     }
 
-    /** An export has the plain text of what Nacos keeps encrypted. */
+    /** An export contains the plaintext of values that Nacos stores encrypted. */
     private static List<String> remarks(Set<String> keys) {
         return keys.stream()
                 .filter(key -> key.substring(key.lastIndexOf('/') + 1).startsWith("cipher-"))
@@ -103,7 +103,7 @@ public final class NacosExport {
         return ValueFormat.ofKey(key) != ValueFormat.ANY;
     }
 
-    /** By path. */
+    /** Returns the types by path. */
     private static Map<String, String> types(byte @Nullable [] metadata) {
         Map<String, String> types = new TreeMap<>();
         String text = metadata == null ? "" : new String(metadata, StandardCharsets.UTF_8);
@@ -128,10 +128,10 @@ public final class NacosExport {
     }
 
     /**
-     * What Nacos' console imports, as files of an archive.
+     * Returns the files of an archive for the Nacos console.
      *
-     * @param formats of keys whose names don't tell them
-     * @param say     is told of keys that Nacos can't have
+     * @param formats the formats of keys whose names do not imply one
+     * @param say receives a message for each key that Nacos cannot store
      */
     public static SortedMap<String, byte[]> write(
             SortedMap<String, byte[]> values, Map<String, String> formats, Consumer<String> say) {

@@ -1,4 +1,4 @@
-/** Reads and writes what other configuration centers export: their names and formats, as our keys. */
+/** Reads and writes the export formats of other configuration centers, mapping their names and formats to keys. */
 @NullMarked
 package io.latchkey.cli.migration;
 

@@ -54,7 +54,7 @@ public final class ConfigCommand extends ClientCommand {
         }
     }
 
-    /** A line for each problem. */
+    /** Prints one line per problem. */
     static void complain(ClientCommand command, ConfigException problems) {
         String.valueOf(problems.getMessage()).lines().forEach(command::say);
     }

@@ -17,16 +17,15 @@ import java.util.List;
 import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
-/** The nodes that {@code dev} is to run, and where. Problems that can be found before a start are found here. */
+/** The nodes that {@code dev} runs and their locations. Detects problems before anything starts. */
 record DevClusterSpec(Path home, List<DevNode> nodes) {
     static final int NODES_MAX = 7;
     private static final int PORT_MAX = 65_535;
-    /** Peer ports are searched from this distance above the client ports on, where no well-known ports are. */
+    /** Peer ports are searched from this offset above the client ports, where there are no well-known ports. */
     private static final int PEER_PORT_DISTANCE = 700;
 
     /**
-     * @param dataDir has a directory for each number of nodes. Otherwise, new nodes without data could form a majority
-     *                against one that has data
+     * @param dataDir holds one directory per cluster size; otherwise new, empty nodes could outvote one that has data
      * @throws CliException with a message that names the flag to change
      */
     static DevClusterSpec of(int count, Path dataDir, int clientPort, int httpPort) {
@@ -55,7 +54,7 @@ record DevClusterSpec(Path home, List<DevNode> nodes) {
         return dataDir.resolve("nodes-" + count);
     }
 
-    /** One for all nodes, kept from one start to the next: the secrets of Apollo's clients come from it. */
+    /** Returns the key file for the secrets of Apollo clients, which is shared by all nodes and kept across runs. */
     private Path apolloKeyFile() {
         return home.resolve("apollo.key");
     }
@@ -89,7 +88,7 @@ record DevClusterSpec(Path home, List<DevNode> nodes) {
 
     private static boolean free(int port) {
         try (ServerSocket socket = new ServerSocket()) {
-            socket.setReuseAddress(true); // a server that has just stopped does not block the port
+            socket.setReuseAddress(true); // A server that has just stopped must not block the port.
             socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 1);
             return true;
         } catch (IOException e) {
@@ -98,10 +97,10 @@ record DevClusterSpec(Path home, List<DevNode> nodes) {
     }
 
     /**
-     * Makes the directories and writes the configurations.
+     * Creates the directories and writes the configuration files.
      *
-     * @param clientsOf whose clients are served too
-     * @throws CliException if that cannot be done
+     * @param clientsOf the other configuration centers whose clients are served
+     * @throws CliException if this fails
      */
     void prepare(Collection<OtherCenter> clientsOf) {
         try {
@@ -119,21 +118,21 @@ record DevClusterSpec(Path home, List<DevNode> nodes) {
         }
     }
 
-    /** Data in the directory of a project does not belong to its sources. */
+    /** Keeps the data out of the enclosing project's version control. */
     private static void keepOutOfGit(Path ignore) throws IOException {
         try {
             Files.createFile(ignore);
             Files.writeString(ignore, "*\n");
         } catch (FileAlreadyExistsException e) {
-            return; // it comes from an earlier start, or the user has made it
+            return; // An earlier run or the user created it.
         }
     }
 
     /**
      * One node that {@code dev} runs.
      *
-     * @param peerPort not used if there is only one node
-     * @param home holds its data
+     * @param peerPort unused for a single node
+     * @param home its data directory
      */
     static record DevNode(int id, int clientPort, int httpPort, int peerPort, Path home) {
         private static final String MODE = "Mode: ";
@@ -155,9 +154,7 @@ record DevClusterSpec(Path home, List<DevNode> nodes) {
             return "http://localhost:" + httpPort;
         }
 
-        /**
-         * The configuration file of the node, alone or with others; {@code latchkey server --config} accepts it too.
-         */
+        /** Returns the node's configuration file, which {@code latchkey server --config} also accepts. */
         String yaml(Collection<DevNode> all, Collection<OtherCenter> clientsOf, Path apolloKeyFile) {
             StringJoiner lines = new StringJoiner("\n", "", "\n");
             lines.add("# Generated on every start of 'latchkey dev'; do not edit.");
@@ -189,8 +186,8 @@ record DevClusterSpec(Path home, List<DevNode> nodes) {
         }
 
         /**
-         * The role of the node on this machine with that client port, like {@code leader}; null if nobody answers or
-         * the node does not serve.
+         * Returns the role of the local node on this client port, such as {@code leader}, or null if it does not
+         * respond or is not serving.
          */
         static @Nullable String mode(int port) {
             return PortDiscovery.ask(HOST, port, null, "srvr")

@@ -83,7 +83,7 @@ public final class DevCommand extends ClientCommand {
     @Override
     protected int run() throws InterruptedException {
         DevData data = DevData.of(context().workingDirectory(), home(), dataDir);
-        List<String> unused = data.unused(nodes); // before the present directory is made
+        List<String> unused = data.unused(nodes); // Check before the current directory is created.
         DevClusterSpec plan = DevClusterSpec.of(nodes, data.dir(), clientPort, httpPort);
         plan.prepare(clientsOf);
         DevEnsemble ensemble = new DevEnsemble(plan);
@@ -104,7 +104,7 @@ public final class DevCommand extends ClientCommand {
         return home.isEmpty() ? null : Path.of(home);
     }
 
-    /** What finds the node in an application that has that center's client. */
+    /** Returns the setting that points that center's client at the node. */
     private static String setting(OtherCenter center, DevClusterSpec.DevNode node) {
         return switch (center) {
             case SPRING_CLOUD_CONFIG -> "spring.config.import=configserver:" + node.http() + "/spring";
@@ -152,7 +152,7 @@ public final class DevCommand extends ClientCommand {
         out.flush();
     }
 
-    /** A configuration center as the setting {@code http.clientsOf} names it. */
+    /** Parses a configuration center's name, as in the setting {@code http.clientsOf}. */
     private static final class OtherCenterWord implements ITypeConverter<OtherCenter> {
         @Override
         public OtherCenter convert(String word) {
@@ -165,18 +165,18 @@ public final class DevCommand extends ClientCommand {
     }
 
     /**
-     * Where {@code dev} keeps its data, in a directory for each number of nodes.
+     * The data location of {@code dev}, with one directory per cluster size.
      *
-     * @param usual the default directory: in the top directory of the project, or in the working directory if there is
-     *              no project; in the home directory if that one can't be written
-     * @param near where earlier starts may have kept their data; includes {@code dir}
+     * @param usual the default directory: in the project root, or in the working directory outside a project, or in the
+     *     home directory if that is not writable
+     * @param near the directories that earlier runs may have used, including {@code dir}
      */
     record DevData(Path dir, Path usual, Set<Path> near) {
         private static final String NAME = ".latchkey";
 
         /**
-         * @param home of the user; null if there is none
-         * @param wanted null for the usual one
+         * @param home the user's home directory, or null
+         * @param wanted null for the default
          */
         static DevData of(Path workingDirectory, @Nullable Path home, @Nullable Path wanted) {
             Set<Path> near = new LinkedHashSet<>();
@@ -200,7 +200,7 @@ public final class DevCommand extends ClientCommand {
             return (readOnly && home != null ? home : here).resolve(NAME);
         }
 
-        /** Data of earlier starts that is not used now, each with the command that uses it: somebody may miss it. */
+        /** Lists the data of earlier runs that is not used now, each with the command that would use it. */
         List<String> unused(int nodes) {
             List<String> unused = new ArrayList<>();
             for (Path other : near) {
@@ -216,10 +216,13 @@ public final class DevCommand extends ClientCommand {
         }
     }
 
-    /** The processes of a {@link DevClusterSpec}: started, watched, started again when they die, stopped together. */
+    /**
+     * Supervises the processes of a {@link DevClusterSpec}: starts them, restarts them after a crash, and stops them
+     * together.
+     */
     private final class DevEnsemble {
         private static final long START_NANOS_MAX = TimeUnit.SECONDS.toNanos(120);
-        /** If a process dies sooner than this, it is not started again, since it would only die again. */
+        /** A process that exits sooner than this is not restarted, because it would only fail again. */
         private static final long LIFE_NANOS_MIN = TimeUnit.SECONDS.toNanos(10);
 
         private static final int STOP_SECONDS = 6;
@@ -240,7 +243,7 @@ public final class DevCommand extends ClientCommand {
 
         private record Running(Process process, long sinceNanos) {}
 
-        /** Starts all nodes and waits until all of them serve. False if one of them died, or if it takes too long. */
+        /** Starts all nodes and waits until they serve. Returns false if one exits or on a timeout. */
         boolean start() throws InterruptedException {
             plan.nodes().forEach(this::start);
             long giveUp = System.nanoTime() + START_NANOS_MAX;
@@ -269,14 +272,14 @@ public final class DevCommand extends ClientCommand {
                     return;
                 }
                 List<String> command = new ArrayList<>(context().relaunch());
-                command.add(1, HEAP); // options that the user gave for this program come later, so they win
+                command.add(1, HEAP); // The user's JVM options come later and take precedence.
                 command.addAll(List.of("server", "--config", node.configFile().toString()));
                 command.addAll(List.of("--end-with", Long.toString(ServerArguments.STANDARD_INPUT)));
                 ProcessBuilder builder = new ProcessBuilder(command)
                         .redirectErrorStream(true)
                         .redirectOutput(
                                 ProcessBuilder.Redirect.appendTo(node.logFile().toFile()));
-                // what was meant for one node can't be right for all of them
+                // Settings meant for one node cannot apply to all of them.
                 builder.environment().keySet().removeIf(name -> name.startsWith("LATCHKEY_"));
                 Process process = builder.start();
                 running.put(node, new Running(process, System.nanoTime()));
@@ -288,7 +291,7 @@ public final class DevCommand extends ClientCommand {
             }
         }
 
-        /** Starts nodes again that die, unless they lived only for a moment. Returns when no node is left. */
+        /** Restarts nodes that exit, unless they ran only briefly. Returns when no node is left. */
         void watch() throws InterruptedException {
             while (running.values().stream().anyMatch(r -> r.process().isAlive()) || !ends.isEmpty()) {
                 DevClusterSpec.DevNode dead = ends.take();
@@ -313,7 +316,7 @@ public final class DevCommand extends ClientCommand {
                     + node.logFile();
         }
 
-        /** The last line that the node has logged at level ERROR. */
+        /** Returns the node's last log line at level ERROR. */
         private static @Nullable String lastError(DevClusterSpec.DevNode node) {
             try {
                 List<String> lines = Files.readAllLines(node.logFile(), StandardCharsets.UTF_8);
@@ -331,7 +334,7 @@ public final class DevCommand extends ClientCommand {
             }
         }
 
-        /** By a signal, or where there is none, by the end of its standard input. */
+        /** Requests termination with a signal or, where there are none, by closing standard input. */
         private static void askToEnd(Process process) {
             if (process.supportsNormalTermination()) {
                 process.destroy();
@@ -345,13 +348,12 @@ public final class DevCommand extends ClientCommand {
         }
 
         /**
-         * Any thread. Returns when all nodes have ended. Ctrl-C in a terminal has reached them already, which does no
-         * harm.
+         * Stops all nodes and waits for them to exit. Thread-safe. It is harmless if Ctrl-C has already reached them.
          */
         void stop() {
             lock.lock();
             try {
-                stopping = true; // none is started from now on
+                stopping = true; // No further node is started.
             } finally {
                 lock.unlock();
             }

@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The arguments of {@code latchkey server}.
  *
- * @param file our YAML or a zoo.cfg; null for none
- * @param settings the settings that were given as flags
- * @param parent the server stops when the process with this id has ended; null for none
+ * @param file a Latchkey YAML file or a zoo.cfg, or null
+ * @param settings the settings given as flags
+ * @param parent the ID of the process whose exit stops the server, or null
  * @param rehearse whether to run a {@link ServerLauncher.ClassArchiveRun} first
  */
 public record ServerArguments(
@@ -25,7 +25,7 @@ public record ServerArguments(
     static final String COMMAND = "server";
     static final String CONFIG = "--config";
     static final String CONFIG_SHORT = "-c";
-    /** Instead of a parent process. */
+    /** Watches standard input instead of a parent process. */
     static final long STANDARD_INPUT = 0;
 
     public ServerArguments {
@@ -33,12 +33,12 @@ public record ServerArguments(
     }
 
     /**
-     * Reads a simple command line: {@code server}, {@code --config FILE} and flags of settings in the form
-     * {@code --name VALUE}, each only once. Scripts and service managers start servers in this way. This takes a
-     * millisecond; to build picocli's model of the command takes as long as the start of Java.
+     * Parses a simple command line: {@code server}, {@code --config FILE} and {@code --name VALUE} settings, each at
+     * most once. Scripts and service managers start servers this way. This takes a millisecond, whereas building
+     * picocli's model takes as long as JVM startup.
      *
-     * @return the same as {@link ServerCommand#arguments}; null if there is anything else in the command line, like a
-     *         mistake or {@code --help}: then {@link LatchkeyCommand} has to handle it
+     * @return the same as {@link ServerCommand#arguments}, or null if the command line contains anything else, such as
+     *     an error or {@code --help}, which {@link LatchkeyCommand} must handle
      */
     public static @Nullable ServerArguments plain(String... args) {
         if (args.length % 2 == 0 || !args[0].equals(COMMAND)) {

@@ -46,7 +46,7 @@ public final class ServerCommand extends ClientCommand {
         return new ServerLauncher(context(), arguments(), this::say).run();
     }
 
-    /** The arguments of the command line that was just parsed. */
+    /** Returns the arguments of the command line that was just parsed. */
     ServerArguments arguments() {
         return new ServerArguments(file, SettingOptions.given(spec()), parent, rehearse);
     }

@@ -43,18 +43,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What {@code latchkey server} does, once its arguments are known.
+ * Runs {@code latchkey server} with parsed arguments.
  *
- * @param say gets the problems of the configuration, line by line
+ * @param say receives the configuration errors, line by line
  */
 public record ServerLauncher(ProcessContext context, ServerArguments arguments, Consumer<String> say) {
     private static final Logger log = LoggerFactory.getLogger(ServerLauncher.class);
 
     /**
-     * Runs a server if its command line is simple, without {@link LatchkeyCommand}.
+     * Runs a server without {@link LatchkeyCommand} if its command line is simple.
      *
-     * @param err gets the problems of the configuration
-     * @return the exit code, or null if the command line is not simple: then nothing was done
+     * @param err receives the configuration errors
+     * @return the exit code, or null if the command line is not simple and nothing was done
      */
     public static @Nullable Integer plainly(ProcessContext context, PrintWriter err, String... args) {
         ServerArguments arguments = ServerArguments.plain(args);
@@ -69,14 +69,14 @@ public record ServerLauncher(ProcessContext context, ServerArguments arguments, 
             Thread.currentThread().interrupt();
             return ExitCode.INTERRUPTED;
         } catch (RuntimeException e) {
-            e.printStackTrace(err); // as for any command: the process must end, even if there are other threads
+            e.printStackTrace(err); // As for any command, the process must exit even if other threads are running.
             return ExitCode.FAILED;
         } finally {
             err.flush();
         }
     }
 
-    /** @return the exit code, when the server has ended */
+    /** @return the exit code, once the server has stopped */
     public int run() throws InterruptedException {
         ServerConfig config;
         try {
@@ -112,8 +112,8 @@ public record ServerLauncher(ProcessContext context, ServerArguments arguments, 
     }
 
     /**
-     * Completes when the parent process has ended: it may die without stopping its nodes, and these must not stay
-     * behind. Or when standard input has, which that process can also do while it lives.
+     * Completes when the parent process exits, so that its crash leaves no orphaned nodes, or when standard input
+     * closes, which the parent can also trigger deliberately.
      */
     private CompletableFuture<?> end() {
         Long parent = arguments.parent();
@@ -136,9 +136,9 @@ public record ServerLauncher(ProcessContext context, ServerArguments arguments, 
     }
 
     /**
-     * Looks for ZooKeeper's data in a data directory. They are there if a server is started with the {@code zoo.cfg} of
-     * a ZooKeeper server. They must be imported first: otherwise the server would serve an empty tree to applications
-     * that expect their data.
+     * Detects ZooKeeper data in a data directory, as when a server is started with a ZooKeeper server's {@code
+     * zoo.cfg}. It must be imported first, or the server would serve an empty tree to applications that expect their
+     * data.
      */
     static final class ZooKeeperData {
         private static final String DIRECTORY = "version-2";
@@ -147,11 +147,11 @@ public record ServerLauncher(ProcessContext context, ServerArguments arguments, 
         private ZooKeeperData() {}
 
         /**
-         * Why a server must not start there, and what to do.
+         * Returns why the server must not start there, and what to do.
          *
-         * @param own where this server's journal is
-         * @return null if there are no such data, or if this server has data of its own there already
-         * @throws IOException if the directory can't be read
+         * @param own this server's journal directory
+         * @return null if there is no ZooKeeper data, or this server already has its own data there
+         * @throws IOException if the directory cannot be read
          */
         static @Nullable String problem(Path dataDir, Path logDir, Path own) throws IOException {
             for (Path dir : List.of(dataDir, logDir)) {
@@ -179,7 +179,10 @@ public record ServerLauncher(ProcessContext context, ServerArguments arguments, 
                     + " --live HOST:PORT. To start with empty data anyway, set data.ignoreZooKeeper: true";
         }
 
-        /** The command that imports the data to a directory beside ZooKeeper's, where this server looks for it. */
+        /**
+         * Returns the command that imports the data into the directory next to ZooKeeper's where this server looks for
+         * it.
+         */
         private static String command(Path dataDir, Path logDir) {
             String command = "latchkey import zookeeper " + dataDir;
             return dataDir.equals(logDir)
@@ -189,17 +192,17 @@ public record ServerLauncher(ProcessContext context, ServerArguments arguments, 
     }
 
     /**
-     * Three nodes in this process that serve, take a write and a snapshot, stop, and start again from what is on their
-     * disks. An archive of the classes that this process has loaded helps a node of an ensemble to start faster.
+     * A training run in which three in-process nodes serve, apply a write, take a snapshot, stop and restart from disk.
+     * An archive of the classes loaded speeds up the start of a clustered node.
      *
-     * @param dir the directory for the nodes' data; it should be empty
+     * @param dir the data directory, which should be empty
      */
     private record ClassArchiveRun(Path dir) {
         private static final int NODES = 3;
         private static final int WAIT_SECONDS_MAX = 20;
         private static final int POLL_MS = 10;
 
-        /** @throws CliException if the nodes take too long; the message says why */
+        /** @throws CliException if the nodes time out; the message gives the reason */
         void run() throws InterruptedException {
             List<ServerConfig> configs;
             try {
@@ -253,7 +256,7 @@ public record ServerLauncher(ProcessContext context, ServerArguments arguments, 
             List<NodeVerticle> nodes = new ArrayList<>();
             List<Future<String>> deployed = new ArrayList<>();
             for (ServerConfig config : configs) {
-                // a node that fails does not serve, which is noticed below
+                // A failed node does not serve, which is detected below.
                 NodeVerticle node = new NodeVerticle(config, problem -> {});
                 nodes.add(node);
                 deployed.add(vertx.deployVerticle(node));
@@ -274,7 +277,7 @@ public record ServerLauncher(ProcessContext context, ServerArguments arguments, 
             }
         }
 
-        /** Makes a session, and the znodes of a lock. */
+        /** Creates a session and the znodes of a lock. */
         private static void write(int port) throws InterruptedException {
             try (LockClient client = LockClient.connect("127.0.0.1:" + port)) {
                 client.lock("rehearsal").acquire().close();

@@ -10,7 +10,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
 
-/** Makes a flag for each setting of a server from the table of settings. */
+/** Generates a flag for each server setting from the settings table. */
 public final class SettingOptions {
     private static final String HEADING =
             "%nSettings (also available as keys in FILE and as variables such as LATCHKEY_CLIENT_PORT;%nflags"
@@ -25,8 +25,8 @@ public final class SettingOptions {
         List<OptionSpec> settings =
                 Settings.ALL.stream().map(SettingOptions::option).toList();
         settings.forEach(spec::addOption);
-        // Not a group of picocli's, which puts the words of all its options together each time that one is read: an
-        // eighth of what the start of a server takes.
+        // Avoid a picocli option group, which rebuilds the text of all its options whenever one is read and would cost
+        // an eighth of the server's startup time.
         spec.usageMessage()
                 .sectionMap()
                 .put(
@@ -49,7 +49,7 @@ public final class SettingOptions {
                 .build();
     }
 
-    /** The flags on the command line that was just parsed. */
+    /** Returns the flags on the command line that was just parsed. */
     static Map<Setting<?>, String> given(CommandSpec spec) {
         Map<Setting<?>, String> flags = new LinkedHashMap<>();
         CommandLine.ParseResult parsed = spec.commandLine().getParseResult();

@@ -14,12 +14,12 @@ import java.nio.file.Path;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The server lets the caller do something no more, or not yet. */
+/** Thrown when the server denies the caller access. */
 public class AccessDeniedException extends CliException {
     @Serial
     private static final long serialVersionUID = 1L;
 
-    /** Longer than a key that a node makes. */
+    /** Longer than any server-generated key. */
     private static final int KEY_BYTES_MAX = 256;
 
     private final @Nullable URI node;
@@ -30,8 +30,8 @@ public class AccessDeniedException extends CliException {
     }
 
     /**
-     * @param node    that refuses the caller
-     * @param keyFile where the admin key is that would be enough, as the node says; empty if it does not say
+     * @param node the server that denied access
+     * @param keyFile the admin key file that would grant access, as reported by the server, or empty
      */
     AccessDeniedException(String message, @Nullable URI node, String keyFile) {
         super(ExitCode.FAILED, message);
@@ -40,9 +40,9 @@ public class AccessDeniedException extends CliException {
     }
 
     /**
-     * The admin key that a node has made for itself. Null if this user can't read it, or if the node is on
-     * another machine. The program at that port may be somebody else's, and name any file to get its text. So only a
-     * key that a node has made is returned, and only for a node on this machine.
+     * Returns the server's generated admin key, or null if this user cannot read it or the server is remote. The
+     * process on that port could be malicious and name any file to obtain its contents, so only a generated key of a
+     * local server is returned.
      */
     final @Nullable String keyOfTheNode() {
         if (keyFile.isEmpty() || node == null || !isHere(node)) {
@@ -52,7 +52,7 @@ public class AccessDeniedException extends CliException {
             String text = new String(in.readNBytes(KEY_BYTES_MAX), StandardCharsets.UTF_8).strip();
             return AdminKey.isOwn(text) ? text : null;
         } catch (IOException | InvalidPathException e) {
-            return null; // the message of the node says what to do
+            return null; // The server's message explains what to do.
         }
     }
 
@@ -64,7 +64,7 @@ public class AccessDeniedException extends CliException {
         }
     }
 
-    /** A server has users, and the command has not signed in. */
+    /** Thrown when the server requires authentication and the command has no credentials. */
     public static final class SignInRequired extends AccessDeniedException {
         @Serial
         private static final long serialVersionUID = 1L;
@@ -75,7 +75,7 @@ public class AccessDeniedException extends CliException {
         private final URI node;
         private final String detail;
 
-        /** Adds advice to what the server says. */
+        /** Appends advice to the server's message. */
         SignInRequired(URI node, String detail, String keyFile) {
             super(
                     (NO_CREDENTIALS.matcher(detail).lookingAt() ? "authentication required" : detail)
@@ -86,12 +86,12 @@ public class AccessDeniedException extends CliException {
             this.detail = detail;
         }
 
-        /** The node that refuses the caller. */
+        /** Returns the server that denied access. */
         URI node() {
             return node;
         }
 
-        /** The message, without the advice. */
+        /** Returns the message without the advice. */
         public String detail() {
             return detail;
         }

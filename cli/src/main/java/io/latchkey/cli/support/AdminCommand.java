@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** A command that needs an administrator, or the key on the server's machine. */
+/** A command that requires an administrator or the admin key on the server's host. */
 public abstract class AdminCommand extends ApiCommand {
     public static final String USERS = "/access/users";
     public static final String ROLES = "/access/roles";
@@ -42,20 +42,17 @@ public abstract class AdminCommand extends ApiCommand {
         return adminKey.send(client(), method, path, headers, body);
     }
 
-    /** Asks one node, and no other if it does not answer. */
+    /** Queries one server, without failover. */
     protected final JsonNode ask(URI node, String path) throws InterruptedException {
         return adminKey.send(api().client(List.of(node)), "GET", path, Map.of(), null);
     }
 
-    /** The address of the first node, for commands that people are told to type. */
+    /** Returns the first server's address, for use in suggested commands. */
     protected final String node() {
         return api().nodes().get(0).toString();
     }
 
-    /**
-     * How commands prove that an administrator has called them. The key itself is not an argument, since all users of a
-     * machine can see arguments.
-     */
+    /** Supplies the admin key. The key itself is never an argument, because all users of a host can see arguments. */
     public static final class AdminKeyOption {
         @Option(
                 names = "--admin-key-file",
@@ -64,7 +61,7 @@ public abstract class AdminCommand extends ApiCommand {
                         + " local server generated, if it is readable.")
         private @Nullable Path file;
 
-        /** Sends what is for administrators, with a body in JSON, as {@link ApiClient#send} does. */
+        /** Sends an administrative request with a JSON body, like {@link ApiClient#send}. */
         public JsonNode send(
                 ApiClient client, String method, String path, Map<String, String> headers, @Nullable Object body)
                 throws InterruptedException {

@@ -27,37 +27,37 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.Nullable;
 
-/** Asks the HTTP API of the first node that can be reached. Every failure is a {@link CliException}. */
+/** A client for the HTTP API that uses the first reachable server. Every failure is a {@link CliException}. */
 public final class ApiClient {
     public static final ObjectMapper JSON = new ObjectMapper();
     private static final String ROOT = "/api/v1";
-    /** What applications with clients of Apollo ask for lies below it, beside the API. */
+    /** The root of the Apollo-compatible endpoints, outside the API. */
     public static final String APOLLO = "/apollo";
 
-    /** By which the audit trail tells commands from other programs. */
+    /** Identifies the CLI in the audit log. */
     private static final String PROGRAM = program(ApiClient.class.getPackage().getImplementationVersion());
 
-    /** How Java says that the other side did not like what it was shown. */
+    /** The text with which Java reports that the peer rejected the certificate. */
     public static final String REFUSED = "Received fatal alert";
 
     private static final Duration CONNECT = Duration.ofSeconds(15);
-    /** How long to wait for a connection if another node can be asked after this one. */
+    /** The connect timeout when another server is available. */
     private static final Duration CONNECT_OR_NEXT = Duration.ofSeconds(3);
-    /** Longer than without TLS: both sides have to compute keys, which takes a while on a busy machine. */
+    /** Longer than for plaintext, because the key exchange is slow on a busy host. */
     private static final Duration CONNECT_BY_TLS = Duration.ofSeconds(30);
 
     private static final Duration ANSWER = Duration.ofSeconds(15);
-    /** How long to wait for an answer if another node can be asked after this one. */
+    /** The response timeout when another server is available. */
     private static final Duration ANSWER_OR_NEXT = Duration.ofSeconds(5);
 
     final HttpClient http;
     final List<URI> nodes;
-    /** What to send each node as a proof of who asks; null to send none. */
+    /** Returns the credentials for each server, or null to send none. */
     private final Function<URI, @Nullable SignInProof> proofs;
 
     private final Exchange exchange;
 
-    /** Sends a request and receives the answer. */
+    /** Sends a request and receives the response. */
     public interface Exchange {
         /** The body is empty if it was saved elsewhere. */
         HttpResponse<String> send(HttpClient http, HttpRequest.Builder request, Duration wait)
@@ -69,12 +69,12 @@ public final class ApiClient {
         return "latchkey-cli" + (version == null ? "" : "/" + version);
     }
 
-    /** Asks these nodes, in this order; at least one. Never signs in. */
+    /** Tries these servers in order, without authentication. At least one is required. */
     public ApiClient(List<URI> nodes) {
         this(nodes, null, node -> null);
     }
 
-    /** @param tls tells which certificates are trusted; null for those that Java trusts */
+    /** @param tls the trust configuration, or null for the JVM truststore */
     ApiClient(List<URI> nodes, @Nullable SSLContext tls, Function<URI, @Nullable SignInProof> proofs) {
         this.nodes = List.copyOf(nodes);
         this.proofs = proofs;
@@ -94,22 +94,22 @@ public final class ApiClient {
         this.exchange = exchange;
     }
 
-    /** An object of JSON, to be filled. */
+    /** Returns a new, empty JSON object. */
     public static ObjectNode object() {
         return JSON.createObjectNode();
     }
 
-    /** The same client, but with another way to receive answers. */
+    /** Returns a copy that receives responses through another exchange. */
     public ApiClient by(Exchange other) {
         return new ApiClient(this, other);
     }
 
-    /** The JSON at a path below the API's root. */
+    /** Returns the JSON at a path under the API root. */
     public JsonNode get(String path) throws InterruptedException {
         return send("GET", path, Map.of(), null);
     }
 
-    /** Sends a body that has the form of JSON: a node, or a map; null for none. */
+    /** Sends a JSON body: a node, a map, or null for none. */
     public JsonNode sendJson(String method, String path, Map<String, String> headers, @Nullable Object body)
             throws InterruptedException {
         Map<String, String> all = new TreeMap<>(headers);
@@ -123,10 +123,11 @@ public final class ApiClient {
     }
 
     /**
-     * Sends a request. If a node does not answer, a change may have been made there. So a change goes to the next node
-     * only if this one was not reached at all. A read also goes to the next node if this one does not answer, or can't
-     * serve. If a node on this machine has users and there is no other proof, a read is sent with the administrator's
-     * key, if the caller may read the key. A change is not: the history needs the name of whoever made it.
+     * Sends a request. A write whose server does not respond may have been applied, so it fails over only if the server
+     * was never reached. A read also fails over if the server does not respond or is not serving.
+     *
+     * <p>If a local server requires authentication and there are no other credentials, a read uses the admin key if the
+     * caller can read it. A write does not, because the history needs the author's name.
      */
     public JsonNode send(String method, String path, Map<String, String> headers, byte @Nullable [] body)
             throws InterruptedException {
@@ -162,7 +163,7 @@ public final class ApiClient {
                 return answer(node, exchange.send(http, request, wait));
             } catch (SSLHandshakeException e) {
                 trouble = new CliException(ExitCode.UNAVAILABLE, untrusted(node, e));
-                continue; // the request was not sent yet
+                continue; // The request has not been sent yet.
             } catch (HttpConnectTimeoutException e) {
                 trouble = new CliException(ExitCode.UNAVAILABLE, "timed out connecting to " + node);
                 continue;
@@ -173,7 +174,7 @@ public final class ApiClient {
                     trouble = new CliException(
                             ExitCode.UNAVAILABLE, "cannot resolve host " + node.getHost() + " of " + node);
                 }
-                continue; // tries the next node; an error of a node that was reached is more useful than this one
+                continue; // Try the next server. An error from a reachable server is more useful than this one.
             } catch (HttpTimeoutException e) {
                 trouble = unknown(question, node + " did not respond within " + wait.toSeconds() + " s");
             } catch (IOException e) {
@@ -190,7 +191,7 @@ public final class ApiClient {
         throw trouble;
     }
 
-    /** A port with TLS does not understand those without, and the other way round. */
+    /** Detects a plaintext request to a TLS port, or vice versa. */
     private static String otherScheme(URI node, IOException failure) {
         String why = String.valueOf(failure.getMessage());
         if ("http".equals(node.getScheme()) && why.contains("received no bytes")) {
@@ -216,26 +217,26 @@ public final class ApiClient {
         return proof == null ? request : request.header("Authorization", proof.header());
     }
 
-    /** @param asked all of them, since none is better than another */
+    /** @param asked all servers tried, which are listed because none is more relevant than another */
     static String nobody(List<URI> asked) {
         return "cannot connect to " + asked.stream().map(URI::toString).collect(Collectors.joining(" or "))
                 + "; specify a server with --api, or start a local one with: bin/latchkey dev";
     }
 
-    /** Why there is no connection by TLS. */
+    /** Describes a failed TLS handshake. */
     static String untrusted(URI node, SSLHandshakeException failure) {
         String why = "TLS handshake with " + node + " failed (" + TlsHandshakeDiagnostics.why(failure) + ")";
         return why.contains(REFUSED) ? why + refusedBy("http.tlsAuthority") : why + whatHelps(why);
     }
 
-    /** What to do when a command has refused what the server shows. */
+    /** Returns advice for when the CLI rejects the server's certificate. */
     public static String whatHelps(String why) {
         return why.contains(TlsHandshakeDiagnostics.SHOWN_EXPIRED)
                 ? "; replace the certificate file on the server, which reloads it automatically"
                 : "; pass the CA certificate with --ca FILE, and use a host name listed in the server's certificate";
     }
 
-    /** What to do when a server has refused TLS. The setting names whom the server trusts. */
+    /** Returns advice for when the server rejects the handshake. The setting names the server's trusted CAs. */
     public static String refusedBy(String setting) {
         return ": the server rejected the connection; pass a client certificate with --cert FILE that is signed by"
                 + " the CA in the server's " + setting + " and is neither expired nor revoked";
@@ -262,14 +263,14 @@ public final class ApiClient {
         }
     }
 
-    /** Turns an RFC 9457 problem into the failure of a command. */
+    /** Converts an RFC 9457 problem to a command failure. */
     static CliException refusal(URI node, int status, JsonNode problem) {
         String detail = problem.path("detail").asText(problem.path("title").asText("HTTP " + status));
         if (status == 401 && problem.path("type").asText().endsWith(":sign-in-required")) {
             return new AccessDeniedException.SignInRequired(
                     node, detail, problem.path("keyFile").asText());
         } else if (status == 401) {
-            // who writes requests himself is told how to send it
+            // Remove the advice that applies only to raw HTTP requests.
             String told = detail.replace(": send it as Authorization: Bearer KEY, or ", ": ");
             return new AccessDeniedException(told, node, problem.path("keyFile").asText());
         }
@@ -289,7 +290,7 @@ public final class ApiClient {
         return new CliException(exitCode, otherScheme ? node + ": " + detail : detail);
     }
 
-    /** A new token would live longer than the one by which its maker came. */
+    /** Reports that a new token would outlive the token used to create it. */
     private static CliException tokenOutlivesProof(long longestMs) {
         long hours = TimeUnit.MILLISECONDS.toHours(longestMs);
         String longest = hours > 0 ? hours + "h" : TimeUnit.MILLISECONDS.toSeconds(longestMs) + "s";

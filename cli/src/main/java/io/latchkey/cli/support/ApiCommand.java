@@ -3,7 +3,7 @@ package io.latchkey.cli.support;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 
-/** A command that asks the HTTP API, and returns what came of it. */
+/** A command that calls the HTTP API and returns the result. */
 public abstract class ApiCommand extends PrintingCommand {
     @Mixin
     private final ApiOptions api;
@@ -29,7 +29,7 @@ public abstract class ApiCommand extends PrintingCommand {
         return api;
     }
 
-    /** Made only once, since it may ask for a password. */
+    /** Returns the client, which is created once because it may prompt for a password. */
     protected final ApiClient client() {
         if (client == null) {
             client = api.client();
@@ -37,7 +37,7 @@ public abstract class ApiCommand extends PrintingCommand {
         return client;
     }
 
-    /** A command about something that {@code latchkey ls} lists. */
+    /** A command that operates on something that {@code latchkey ls} lists. */
     public abstract static class KeyCommand extends ApiCommand {
         @Override
         protected String whereToLook() {

@@ -23,9 +23,9 @@ import java.util.function.Predicate;
 import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.Nullable;
 
-/** Follows the changes of a namespace, over any number of connections and nodes, without missing one. */
+/** Streams the changes of a namespace across reconnections and servers, without missing any. */
 public final class ChangeStream {
-    /** The server says something at least every 15 s. */
+    /** The server sends a heartbeat at least every 15 s. */
     private static final Duration SILENCE_MAX = Duration.ofSeconds(45);
 
     private static final Duration ANSWER = Duration.ofSeconds(10);
@@ -46,10 +46,8 @@ public final class ChangeStream {
     private Runnable onConnection = () -> {};
 
     /**
-     * Prepares to follow.
-     *
-     * @param path  of the event stream below the API's root
-     * @param notes is told when the connection is lost, and when it is back
+     * @param path the event stream's path under the API root
+     * @param notes receives a message when the connection is lost and when it is restored
      */
     public ChangeStream(ApiClient client, String path, Consumer<String> notes) {
         this.client = client;
@@ -57,32 +55,32 @@ public final class ChangeStream {
         this.notes = notes;
     }
 
-    /** Begins behind an event that was seen before. */
+    /** Resumes after a previously seen event. */
     public void resumeBehind(String id) {
         lastId = id;
     }
 
-    /** For how long to look for a node at the beginning; without this, each is asked once. */
+    /** Sets how long to retry the first connection. By default, each server is tried once. */
     public void lookFor(Duration time) {
         lookNanos = time.toNanos();
     }
 
-    /** Runs something on the reader's thread whenever nothing has come for that time; at most 45 s. */
+    /** Runs a task on the reader's thread whenever the stream has been idle for this long, at most 45 s. */
     public void inPauses(Duration every, Runnable task) {
         pause = every;
         onPause = task;
     }
 
-    /** Runs something as soon as no change can be missed any more. */
+    /** Runs a task as soon as no further change can be missed. */
     public void whenConnected(Runnable task) {
         onConnection = task;
     }
 
     /**
-     * Passes on every event until the consumer has enough. It fails only if the first connection fails, or if the
-     * server refuses. A later connection that is lost is made again, without a limit.
+     * Delivers events until the consumer stops. Fails only if the first connection fails or the server rejects the
+     * request. Later connections are retried indefinitely.
      *
-     * @param consumer gets the events in order; false ends it
+     * @param consumer receives the events in order, and returns false to stop
      */
     public void follow(Predicate<Event> consumer) throws InterruptedException {
         while (true) {
@@ -136,7 +134,7 @@ public final class ChangeStream {
         everConnected = true;
     }
 
-    /** Where the body of an answer goes: line by line to the reader, or, if it is a refusal, into a failure. */
+    /** Routes a response body to the reader line by line, or to a failure if it is an error. */
     private static HttpResponse.BodySubscriber<Void> receiver(
             URI asked, int status, LineQueue lines, CompletableFuture<Void> answered) {
         if (status == 200) {
@@ -157,7 +155,7 @@ public final class ChangeStream {
         }
     }
 
-    /** Passes on events. True if the consumer has enough; false if the stream has ended. */
+    /** Delivers events. Returns true if the consumer stopped, or false if the stream ended. */
     private boolean read(LineQueue lines, Predicate<Event> consumer) throws InterruptedException {
         EventParser parser = new EventParser();
         Duration silence = Duration.ZERO;
@@ -209,14 +207,14 @@ public final class ChangeStream {
         return root;
     }
 
-    /** Why everything has to be read again, after a {@code resync}. */
+    /** Returns why a {@code resync} event requires a full reload. */
     public static String reason(Event resync) {
         return content(resync).path("replaced").asBoolean()
                 ? "the cluster's data was replaced, for example by restoring a backup"
                 : "changes may have been missed";
     }
 
-    /** The content of an event. */
+    /** Returns the parsed content of an event. */
     public static JsonNode content(Event event) {
         try {
             return ApiClient.JSON.readTree(event.data());
@@ -226,8 +224,8 @@ public final class ChangeStream {
     }
 
     /**
-     * Passes the lines of a response to the thread that reads them. At most {@link #AHEAD} lines wait: then the
-     * connection is not read until one is taken.
+     * Hands the lines of a response to the reading thread. At most {@link #AHEAD} lines are buffered before reading
+     * pauses.
      */
     private static final class LineQueue implements Flow.Subscriber<String> {
         /** @param text null at the end of the stream */
@@ -259,7 +257,7 @@ public final class ChangeStream {
             queue.add(new Line(null));
         }
 
-        /** Waits for the next line; null when none comes in time. */
+        /** Waits for the next line, or returns null on a timeout. */
         @Nullable
         Line take(Duration atMost) throws InterruptedException {
             Line next = queue.poll(atMost.toMillis(), TimeUnit.MILLISECONDS);
@@ -270,7 +268,7 @@ public final class ChangeStream {
             return next;
         }
 
-        /** Stops reading: no more lines are needed. */
+        /** Stops reading. */
         void cancel() {
             Flow.Subscription current = subscription;
             if (current != null) {
@@ -279,14 +277,14 @@ public final class ChangeStream {
         }
     }
 
-    /** Puts the lines of a stream of server-sent events together to events. */
+    /** Assembles server-sent events from lines. */
     public static final class EventParser {
         /**
-         * One event.
+         * A server-sent event.
          *
-         * @param id   what to resume behind; empty when the stream has not given one yet
-         * @param type the kind of event
-         * @param data its content
+         * @param id the ID to resume after, or empty if the stream has not sent one yet
+         * @param type the event type
+         * @param data the content
          */
         public record Event(String id, String type, String data) {}
 
@@ -299,9 +297,9 @@ public final class ChangeStream {
         private boolean any;
 
         /**
-         * Takes a line without its line feed.
+         * Accepts a line without its line feed.
          *
-         * @return the event that it completes, or null
+         * @return the completed event, or null
          */
         @Nullable
         public Event accept(String line) {
@@ -316,7 +314,7 @@ public final class ChangeStream {
                 case "event" -> type = value;
                 case "data" -> append(value);
                 default -> {
-                    // a comment, with nothing before the colon, keeps the connection alive; other fields are not used
+                    // A comment, which has nothing before the colon, is a keep-alive. Other fields are unused.
                 }
             }
             return null;
@@ -334,8 +332,8 @@ public final class ChangeStream {
         }
 
         /**
-         * The id after which to resume. Servers also send ids without an event, so that a quiet stream does not have to
-         * start afresh.
+         * Returns the ID to resume after. Servers also send IDs without events, so that a quiet stream does not need a
+         * full reload.
          */
         public String lastId() {
             return lastId;

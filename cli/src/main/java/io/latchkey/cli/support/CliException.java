@@ -3,7 +3,7 @@ package io.latchkey.cli.support;
 import java.io.Serial;
 import org.jspecify.annotations.Nullable;
 
-/** Why a command did not do what it was asked for: one line for people, one number for scripts. */
+/** A command failure, with a one-line message for users and an exit code for scripts. */
 public class CliException extends RuntimeException {
     @Serial
     private static final long serialVersionUID = 1L;
@@ -12,14 +12,14 @@ public class CliException extends RuntimeException {
 
     /**
      * @param exitCode one of {@link ExitCode}
-     * @param message  what is wrong and what to do about it
+     * @param message the error and its fix
      */
     public CliException(int exitCode, String message) {
         super(message);
         this.exitCode = exitCode;
     }
 
-    /** One that needs no exit code of its own. */
+    /** Creates a failure with the general exit code. */
     public CliException(@Nullable String message) {
         this(ExitCode.FAILED, String.valueOf(message));
     }

@@ -23,27 +23,27 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** What all commands share that talk to a running node: a failure is one line and an exit code. */
+/** The base of commands that call a running server. A failure is reported as one line and an exit code. */
 @Command(footerHeading = "%nExamples:%n")
 public abstract class ClientCommand implements Callable<Integer> {
     @Spec
-    private CommandSpec spec = CommandSpec.create(); // picocli sets the real one before it calls the command
+    private CommandSpec spec = CommandSpec.create(); // Replaced by picocli before the command runs.
 
     @Option(
             names = {"-h", "--help"},
             usageHelp = true,
             description = "Show this help.")
-    @SuppressWarnings("UnusedVariable") // only picocli uses this field, by its annotation
+    @SuppressWarnings("UnusedVariable") // Used only by picocli, through the annotation.
     private boolean helpRequested;
 
     /**
-     * Does the work.
+     * Runs the command.
      *
      * @return one of {@link ExitCode}
      */
     protected abstract int run() throws InterruptedException, IOException;
 
-    /** Tells somebody who has named something that does not exist which command lists what exists. */
+    /** Returns a hint for a not-found error: the command that lists what exists. */
     protected String whereToLook() {
         return "";
     }
@@ -68,7 +68,7 @@ public abstract class ClientCommand implements Callable<Integer> {
         }
     }
 
-    /** What all commands are below of. */
+    /** The root of all commands. */
     public interface Program {
         ProcessContext context();
     }
@@ -77,25 +77,28 @@ public abstract class ClientCommand implements Callable<Integer> {
         return ((Program) spec.root().userObject()).context();
     }
 
-    /** Where results go. */
+    /** Returns the writer for results. */
     protected final PrintWriter out() {
         return spec.commandLine().getOut();
     }
 
-    /** Nobody takes the results any more: a pipe is closed, or a disk full. The program's exit code tells which. */
+    /**
+     * Thrown when output can no longer be written because a pipe is closed or a disk is full. The exit code
+     * distinguishes the two.
+     */
     private static final class Unread extends RuntimeException {
         @Serial
         private static final long serialVersionUID = 1L;
     }
 
-    /** Passes on what was printed, and ends the command if nobody takes it. For commands that go on for ever. */
+    /** Flushes the output and ends the command if it cannot be written. For commands that run indefinitely. */
     protected final void expectReader() {
-        if (out().checkError()) { // which flushes
+        if (out().checkError()) { // checkError() also flushes.
             throw new Unread();
         }
     }
 
-    /** Tells people something that is not a result, on standard error. */
+    /** Prints a message that is not a result to standard error. */
     public final void say(String text) {
         PrintWriter err = spec.commandLine().getErr();
         err.println(spec.qualifiedName() + ": " + Table.printable(text));
@@ -103,9 +106,9 @@ public abstract class ClientCommand implements Callable<Integer> {
     }
 
     /**
-     * Asks the person at the terminal.
+     * Prompts the user at the terminal.
      *
-     * @throws CliException if the answer is not yes
+     * @throws CliException unless the user confirms
      */
     protected final void confirm(String question) {
         say(question + " Type 'yes' to confirm:");
@@ -123,7 +126,7 @@ public abstract class ClientCommand implements Callable<Integer> {
         return spec;
     }
 
-    /** Options of commands that ask before they change something. */
+    /** The options of commands that prompt before changing anything. */
     public static final class Confirmation {
         @Option(
                 names = {"-y", "--yes"},
@@ -137,7 +140,7 @@ public abstract class ClientCommand implements Callable<Integer> {
             return dryRun;
         }
 
-        /** {@link ClientCommand#confirm Asks}, unless {@code --yes} was given. */
+        /** {@link ClientCommand#confirm Prompts} unless {@code --yes} was given. */
         public void require(ClientCommand command, String question) {
             if (!confirmed) {
                 command.confirm(question);
@@ -145,7 +148,7 @@ public abstract class ClientCommand implements Callable<Integer> {
         }
     }
 
-    /** A word that several commands begin with, and that does nothing by itself. */
+    /** A parent of subcommands that does nothing on its own. */
     @Command(synopsisSubcommandLabel = "COMMAND")
     public abstract static class CommandGroup extends ClientCommand {
         @Override
@@ -156,7 +159,7 @@ public abstract class ClientCommand implements Callable<Integer> {
         }
     }
 
-    /** The options that say where the HTTP API is, and who the caller is. */
+    /** The options that locate the HTTP API and authenticate the caller. */
     public static final class ApiOptions {
         static final String DEFAULT_API = "http://localhost:8080";
 
@@ -182,17 +185,17 @@ public abstract class ClientCommand implements Callable<Integer> {
             this.signIn = signIn;
         }
 
-        /** A client that tries the nodes in their order. */
+        /** Returns a client that tries the servers in order. */
         public ApiClient client() {
             return client(nodes());
         }
 
-        /** A client for some of the nodes. */
+        /** Returns a client for a subset of the servers. */
         public ApiClient client(List<URI> nodes) {
             return client(nodes, signIn.proof(), !signIn.hasCertificate());
         }
 
-        /** @param keptLogins whether these count where there is no proof */
+        /** @param keptLogins whether to fall back to stored logins if there are no credentials */
         private ApiClient client(List<URI> nodes, @Nullable SignInProof proof, boolean keptLogins) {
             return client(nodes, node -> {
                 TokenStore.Login kept =
@@ -201,15 +204,15 @@ public abstract class ClientCommand implements Callable<Integer> {
             });
         }
 
-        /** A client that signs in with this proof, whatever the options say. */
+        /** Returns a client that uses these credentials regardless of the options. */
         public ApiClient client(SignInProof proof) {
             return client(nodes(), node -> proof);
         }
 
         /**
-         * A client for another cluster, to which nothing is sent that signs in to this one.
+         * Returns a client for another cluster, which never receives this cluster's credentials.
          *
-         * @param tokenFile null for the login that is kept for it
+         * @param tokenFile null to use the stored login for that cluster
          */
         public ApiClient other(String others, @Nullable Path tokenFile) {
             SignInProof proof = tokenFile == null ? null : SignInProof.token(SecretFile.token(tokenFile));
@@ -220,7 +223,7 @@ public abstract class ClientCommand implements Callable<Integer> {
             return new ApiClient(nodes, signIn.tls(authority(nodes)), proofs);
         }
 
-        /** The authority to trust: from the option, otherwise from the login; null for those that Java trusts. */
+        /** Returns the CA from the option or else from the login, or null for the JVM truststore. */
         @Nullable
         public Path authority(List<URI> nodes) {
             Path named = signIn.authority();
@@ -239,7 +242,7 @@ public abstract class ClientCommand implements Callable<Integer> {
             return signIn;
         }
 
-        /** All nodes that were named. */
+        /** Returns all listed servers. */
         public List<URI> nodes() {
             if (urls.stream().anyMatch(url -> url.startsWith(PortDiscovery.OF_CLIENTS))) {
                 urls = PortDiscovery.apis(urls, signIn.tls(signIn.authority()));
@@ -258,8 +261,8 @@ public abstract class ClientCommand implements Callable<Integer> {
             String[] parts = text.split("://", 2);
             String url = parts.length == 2 ? parts[0].toLowerCase(Locale.ROOT) + "://" + parts[1] : "http://" + text;
             try {
-                URI uri = URI.create(
-                        withoutPassword(url).replaceFirst("(/api/v1)?/?$", "")); // as it stands in examples with curl
+                URI uri = URI.create(withoutPassword(url)
+                        .replaceFirst("(/api/v1)?/?$", "")); // Accept URLs copied from curl examples.
                 boolean web = "http".equals(uri.getScheme()) || "https".equals(uri.getScheme());
                 if (web && uri.getHost() != null) {
                     return uri;
@@ -270,7 +273,7 @@ public abstract class ClientCommand implements Callable<Integer> {
             throw wrong(text);
         }
 
-        /** A name and password before the host sign nobody in, and would stand in messages. */
+        /** Strips the user info from a URL, because it is not used for authentication and would appear in messages. */
         private static String withoutPassword(String url) {
             return url.replaceFirst("^((?:[A-Za-z]+:/*)?)[^/?#]*@", "$1");
         }

@@ -16,7 +16,7 @@ import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The options that say which servers a command trusts, and how it signs in. */
+/** The options for trusting servers and authenticating. */
 public abstract class CredentialOptions {
     private static final String NO_TERMINAL =
             "pass a password file or --token-file FILE, or run 'latchkey login' first";
@@ -65,10 +65,10 @@ public abstract class CredentialOptions {
 
     private @Nullable SignInProof proof;
 
-    /** The file with the password of {@code --user}; null to ask for the password. */
+    /** Returns the password file for {@code --user}, or null to prompt. */
     abstract @Nullable Path passwordFile();
 
-    /** For all commands except those about users. */
+    /** The variant for all commands except the user commands. */
     public static final class Usual extends CredentialOptions {
         @Option(
                 names = "--password-file",
@@ -84,7 +84,7 @@ public abstract class CredentialOptions {
         }
     }
 
-    /** For the commands about users. There, a user's new password is different from the password of the caller. */
+    /** The variant for the user commands, which distinguish a user's new password from the caller's. */
     public static final class ForOthers extends CredentialOptions {
         @Option(
                 names = "--own-password-file",
@@ -100,23 +100,21 @@ public abstract class CredentialOptions {
         }
     }
 
-    /**
-     * The proof that the options give; null if they give none: then a kept login is used. Asks for a password at most
-     * once.
-     */
+    /** Returns the credentials from the options, or null to use a stored login. Prompts for a password at most once. */
     public final @Nullable SignInProof proof() {
         if (tokenFile != null && user != null) {
             throw new CliException(ExitCode.USAGE, "--token-file and --user cannot be combined");
         }
         if (tokenFile != null) {
-            return SignInProof.token(SecretFile.token(tokenFile)); // may have another token than before
+            return SignInProof.token(
+                    SecretFile.token(tokenFile)); // Reread the file, because the token may have been rotated.
         } else if (proof == null && user != null) {
             proof = password(user, NO_TERMINAL);
         }
         return proof;
     }
 
-    /** A proof by name and password. Asks for them if they were not given. */
+    /** Returns name and password credentials, prompting for any that are missing. */
     public final SignInProof byPassword(String question) {
         if (tokenFile != null) {
             throw new CliException(
@@ -150,7 +148,7 @@ public abstract class CredentialOptions {
         return authority;
     }
 
-    /** Whether the command has a certificate of its own. Then it needs no kept login, and encrypts its connections. */
+    /** Returns whether the command has a client certificate, in which case it uses TLS and needs no stored login. */
     public final boolean hasCertificate() {
         if (certificate == null && key != null) {
             throw new CliException(
@@ -163,9 +161,9 @@ public abstract class CredentialOptions {
     }
 
     /**
-     * TLS that shows the command's own certificate if it has one.
+     * Returns a TLS context with the client certificate, if there is one.
      *
-     * @param trusted who must have signed the servers' certificates; null for those whom Java trusts
+     * @param trusted the CA of the server certificates, or null for the JVM truststore
      * @return null if there is neither
      */
     public final @Nullable SSLContext tls(@Nullable Path trusted) {
@@ -186,10 +184,10 @@ public abstract class CredentialOptions {
     }
 
     /**
-     * Lets a client sign in as these options say.
+     * Configures a client to authenticate with these options.
      *
-     * @param tls   whether it connects by TLS, even if no option here asks for it
-     * @param login used if no other proof is given; null for none
+     * @param tls whether to use TLS even if no option here requires it
+     * @param login the fallback credentials, or null
      */
     public final void addTo(ClientOptions.Builder options, boolean tls, TokenStore.@Nullable Login login) {
         SSLContext context = tls(authority == null && tls && login != null ? login.authority() : authority);
@@ -206,12 +204,12 @@ public abstract class CredentialOptions {
         }
     }
 
-    /** Whether nothing here says who calls, so that a kept login counts. */
+    /** Returns whether no option identifies the caller, so that a stored login applies. */
     public final boolean needsLogin() {
         return proof() == null && !hasCertificate();
     }
 
-    /** TLS that trusts only the authorities in that file. */
+    /** Returns a TLS context that trusts only the CAs in the file. */
     public static SSLContext trusting(Path authority) {
         try {
             return Objects.requireNonNull(
@@ -222,17 +220,17 @@ public abstract class CredentialOptions {
     }
 
     /**
-     * What a command sends to servers that have users.
+     * The credentials that a command sends.
      *
-     * @param user   whose password the secret is; null if it is a token
-     * @param secret as it was given
+     * @param user the user name, or null if the secret is a token
+     * @param secret the password or token
      */
     public record SignInProof(@Nullable String user, String secret) {
         public static SignInProof token(String text) {
             return new SignInProof(null, text);
         }
 
-        /** The value of the header {@code Authorization}. */
+        /** Returns the value of the {@code Authorization} header. */
         public String header() {
             return user == null
                     ? "Bearer " + secret
@@ -241,7 +239,7 @@ public abstract class CredentialOptions {
                                     .encodeToString((user + ":" + secret).getBytes(StandardCharsets.UTF_8));
         }
 
-        /** @throws IllegalArgumentException if the secret can't be valid */
+        /** @throws IllegalArgumentException if the secret is malformed */
         public void addTo(ClientOptions.Builder options) {
             if (user == null) {
                 options.token(secret);
@@ -250,21 +248,21 @@ public abstract class CredentialOptions {
             }
         }
 
-        /** Leaves out the secret. */
+        /** Omits the secret. */
         @Override
         public String toString() {
             return user == null ? "a token" : user;
         }
     }
 
-    /** A file with one secret and nothing else. No error message repeats the secret. */
+    /** Reads a file that contains a single secret. Error messages never include the secret. */
     public static final class SecretFile {
-        /** Longer ones would not fit in the header of a request. */
+        /** A longer secret would not fit in a request header. */
         private static final int CHARS_MAX = 4_096;
 
         private SecretFile() {}
 
-        /** A token, without spaces around it. */
+        /** Reads a token, trimming whitespace. */
         static String token(Path file) {
             String what = "the token";
             String token = read(file, what).strip();
@@ -275,9 +273,9 @@ public abstract class CredentialOptions {
         }
 
         /**
-         * The secret, without what editors add: a byte-order mark before it, a line feed behind it.
+         * Reads a secret, stripping a byte-order mark and a trailing line feed.
          *
-         * @param what it is, as in "the token"
+         * @param what a description such as "the token"
          */
         public static String read(Path file, String what) {
             String text;
@@ -297,26 +295,26 @@ public abstract class CredentialOptions {
         }
     }
 
-    /** Asks the person at the terminal. */
+    /** Prompts the user at the terminal. */
     public static final class Terminal {
         private Terminal() {}
 
         /**
-         * Asks for a line.
+         * Prompts for a line.
          *
-         * @param otherwise what to do where there is no terminal
+         * @param otherwise advice for when there is no terminal
          */
         static String line(String question, String otherwise) {
             return answered(console(otherwise).readLine("%s: ", question), question);
         }
 
-        /** Asks for a password, without showing it. */
+        /** Prompts for a password without echoing it. */
         static String password(String question, String otherwise) {
             char[] typed = console(otherwise).readPassword("%s: ", question);
             return answered(typed == null ? null : new String(typed), question);
         }
 
-        /** Asks twice, since people can't see what they type. */
+        /** Prompts twice, because the input is not echoed. */
         public static String newPassword(String user, String otherwise) {
             String password = password("New password for " + user, otherwise);
             if (!password.equals(password("Repeat the password", otherwise))) {
@@ -326,7 +324,7 @@ public abstract class CredentialOptions {
         }
 
         /**
-         * In Java 22 to 24 there is a console even without a terminal. It would read standard input, and find its end.
+         * Java 22 to 24 provide a console even without a terminal, which would read standard input and reach its end.
          */
         @SuppressWarnings("SystemConsoleNull")
         private static Console console(String otherwise) {

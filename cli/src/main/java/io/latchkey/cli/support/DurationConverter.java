@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** Reads a duration as people write it: {@code 250ms}, {@code 30s}, {@code 5m}, {@code 1h}, {@code 7d}. */
+/** Parses a duration such as {@code 250ms}, {@code 30s}, {@code 5m}, {@code 1h} or {@code 7d}. */
 public final class DurationConverter implements ITypeConverter<Duration> {
     private static final Pattern TEXT = Pattern.compile("(\\d{1,9})(ms|s|m|h|d)");
     private static final Map<String, Long> MILLIS =
@@ -28,7 +28,7 @@ public final class DurationConverter implements ITypeConverter<Duration> {
         }
     }
 
-    /** Milliseconds as people read them, in the largest two units that say something; below 0 counts as 0. */
+    /** Formats milliseconds in the two largest significant units. A negative value is treated as 0. */
     public static String of(long millis) {
         long seconds = Math.max(0, millis) / 1_000;
         if (seconds < 60) {

@@ -7,18 +7,18 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A key as people write it: {@code NAMESPACE/KEY}, where the key may have further levels.
+ * A key as written on the command line: {@code NAMESPACE/KEY}, where the key may have several levels.
  *
- * @param namespace what comes before the first slash
- * @param key       what comes behind it; empty for the namespace itself
+ * @param namespace the part before the first slash
+ * @param key the part after it, or empty for the namespace itself
  */
 public record KeyName(String namespace, String key) {
     public static final String WHERE_TO_LOOK = "; see latchkey ls";
 
-    /** People may also write the path of the znode. */
+    /** The znode path is also accepted. */
     private static final String ROOT = ConfigKey.ROOT + "/";
 
-    /** Reads a key. A namespace alone is not enough. */
+    /** Parses a key. A namespace alone is rejected. */
     public static KeyName parse(String text) {
         KeyName name = parsePrefix(text);
         if (name.key().isEmpty()) {
@@ -34,7 +34,7 @@ public record KeyName(String namespace, String key) {
         return name;
     }
 
-    /** Reads a namespace, or a namespace and the beginning of keys. */
+    /** Parses a namespace, optionally with a key prefix. */
     public static KeyName parsePrefix(String text) {
         String path = text.startsWith(ROOT) ? text.substring(ROOT.length()) : text;
         int slash = path.indexOf('/');
@@ -59,7 +59,9 @@ public record KeyName(String namespace, String key) {
         return new CliException(ExitCode.USAGE, "'" + text + "' " + why);
     }
 
-    /** The path in the API below a collection of the namespace: {@code keys}, {@code history} or {@code rollback}. */
+    /**
+     * Returns the key's API path in a collection of the namespace: {@code keys}, {@code history} or {@code rollback}.
+     */
     public String in(String collection) {
         List<String> segments = new ArrayList<>();
         for (String segment : key.split("/", -1)) {
@@ -68,17 +70,17 @@ public record KeyName(String namespace, String key) {
         return ofNamespace() + "/" + collection + "/" + String.join("/", segments);
     }
 
-    /** The path of the namespace in the API. */
+    /** Returns the namespace's API path. */
     public String ofNamespace() {
         return "/namespaces/" + encode(namespace);
     }
 
-    /** A name as it is typed in a shell. */
+    /** Quotes a name for a shell. */
     public static String typed(String name) {
         return name.matches("[\\w./:@%+,=-]+") ? name : "'" + name.replace("'", "'\\''") + "'";
     }
 
-    /** Percent-encodes text as the API wants it in paths and headers. */
+    /** Percent-encodes text for the API's paths and headers. */
     public static String encode(String text) {
         return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
     }

@@ -16,12 +16,9 @@ import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A server has one port for its HTTP API and one for clients, and who names either means the server. So each port tells
- * where the other one is.
- */
+/** Discovers a server's HTTP port from its client port and vice versa, so that users can specify either. */
 public final class PortDiscovery {
-    /** Stands before a client port that was given where an HTTP API is needed. */
+    /** Marks a client port that was given where an HTTP API is needed. */
     public static final String OF_CLIENTS = "clients://";
 
     private static final Set<String> LOOPBACK = Set.of("localhost", "127.0.0.1", "::1", "[::1]");
@@ -33,9 +30,9 @@ public final class PortDiscovery {
     private PortDiscovery() {}
 
     /**
-     * Client ports that a command connects to.
+     * The client ports that a command connects to.
      *
-     * @param tls whether by TLS
+     * @param tls whether they use TLS
      */
     public record Clients(String servers, boolean tls) {}
 
@@ -44,11 +41,11 @@ public final class PortDiscovery {
     }
 
     /**
-     * The HTTP APIs of servers.
+     * Discovers the servers' HTTP APIs.
      *
-     * @param clients their client ports, each behind {@link #OF_CLIENTS}
-     * @param tls how to ask; null for clear text
-     * @throws CliException if no server tells its own: another one may be at the usual port
+     * @param clients their client ports, each prefixed with {@link #OF_CLIENTS}
+     * @param tls the TLS context, or null for plaintext
+     * @throws CliException if no server reports its API, because the default port may belong to a different server
      */
     static List<String> apis(List<String> clients, @Nullable SSLContext tls) {
         String named = String.join(",", clients).replace(OF_CLIENTS, "");
@@ -69,7 +66,10 @@ public final class PortDiscovery {
                         + " (from LATCHKEY_SERVER); start it, or specify another with --api");
     }
 
-    /** Empty if the server is silent. One at the usual port has the other one at the usual port too. */
+    /**
+     * Returns an empty string if the server does not respond. A server on the default client port is assumed to use the
+     * default HTTP port.
+     */
     private static String api(ConnectString.HostPort server, @Nullable SSLContext tls) {
         String told = ask(server.host(), server.port(), tls, "http");
         String answer = told.matches("https?:[1-9][0-9]*") ? told : "";
@@ -80,9 +80,9 @@ public final class PortDiscovery {
     }
 
     /**
-     * The login for the first of these servers, or null. It is not sent in clear text to another machine.
+     * Returns the login for the first of these servers, or null. It is never sent in plaintext to another host.
      *
-     * @param clients ports for clients
+     * @param clients the client ports
      */
     public static TokenStore.@Nullable Login login(String clients, boolean tls, CredentialOptions signIn) {
         ConnectString.HostPort server = ConnectString.parse(clients).hosts().get(0);
@@ -96,7 +96,7 @@ public final class PortDiscovery {
                 : null;
     }
 
-    /** What a server answers at its client port to a four-letter word; empty if it is silent. */
+    /** Sends a four-letter word and returns the response, or an empty string if there is none. */
     public static String ask(String host, int port, @Nullable SSLContext tls, String word) {
         try (Socket socket = tls == null ? new Socket() : tls.getSocketFactory().createSocket()) {
             socket.connect(new InetSocketAddress(host, port), PATIENCE_MS);
@@ -109,11 +109,11 @@ public final class PortDiscovery {
     }
 
     /**
-     * The client ports of servers.
+     * Discovers the servers' client ports.
      *
-     * @param named client ports, or URLs of HTTP APIs
-     * @param patience how long to wait until one of these answers
-     * @throws CliException if none does: another server may be at the usual port
+     * @param named client ports or HTTP API URLs
+     * @param patience how long to wait for one of them to respond
+     * @throws CliException if none responds, because the default port may belong to a different server
      */
     public static Clients clients(String named, boolean byTls, CredentialOptions signIn, Duration patience)
             throws InterruptedException {
@@ -133,14 +133,15 @@ public final class PortDiscovery {
             } catch (CliException e) {
                 if (e.exitCode() != ExitCode.UNAVAILABLE || System.nanoTime() - end > 0) {
                     String why = String.valueOf(e.getMessage());
-                    throw new CliException(e.exitCode(), why.replace("--api", "--server")); // which these commands have
+                    throw new CliException(
+                            e.exitCode(), why.replace("--api", "--server")); // These commands use --server instead.
                 }
                 TimeUnit.MILLISECONDS.sleep(PAUSE_MS);
             }
         }
     }
 
-    /** Of all servers that answer, or the last one's failure. */
+    /** Returns the client ports of all responding servers, or throws the last failure. */
     private static String clients(ApiOptions api, List<URI> nodes, boolean tls) throws InterruptedException {
         StringJoiner servers = new StringJoiner(",");
         for (URI node : nodes) {
@@ -155,7 +156,7 @@ public final class PortDiscovery {
         return servers.toString();
     }
 
-    /** Who talks to the API by TLS wants no clear text on the network; on this machine there is none. */
+    /** A user who reaches the API over TLS expects no plaintext on the network. Loopback traffic is exempt. */
     private static boolean needsTls(URI node) {
         return "https".equals(node.getScheme()) && !isLoopback(node.getHost());
     }
@@ -174,7 +175,7 @@ public final class PortDiscovery {
         try {
             return api.client(List.of(node)).get("/ports");
         } catch (CliException e) {
-            if (e.exitCode() == ExitCode.NOT_FOUND) { // of an earlier release
+            if (e.exitCode() == ExitCode.NOT_FOUND) { // An earlier release.
                 return ApiClient.object().put("client", ConnectString.DEFAULT_PORT);
             }
             throw e;

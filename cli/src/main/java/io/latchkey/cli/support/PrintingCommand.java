@@ -9,13 +9,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** A command whose result can be printed for people or for programs. */
+/** A command whose result can be printed as a table or as JSON. */
 public abstract class PrintingCommand extends ClientCommand {
-    /** How results are printed. */
+    /** The output format. */
     protected enum Output {
-        /** For people. */
+        /** Human-readable output. */
         table,
-        /** For programs. */
+        /** Machine-readable output. */
         json
     }
 
@@ -30,19 +30,19 @@ public abstract class PrintingCommand extends ClientCommand {
         return output == Output.json;
     }
 
-    /** For what only people want to see. */
+    /** Returns the writer for output that appears only in the human-readable format. */
     protected final PrintWriter forPeople() {
         return asJson() ? new PrintWriter(Writer.nullWriter()) : out();
     }
 
-    /** Returns the exit code. */
+    /** Prints the result and returns the exit code. */
     protected final int print(Answer answer) {
         if (!asJson()) {
             answer.lines().forEach(out()::println);
         } else if (answer.json() != null) {
             printJson(answer.json());
         }
-        out().flush(); // before what is said next
+        out().flush(); // Flush before the notes that follow.
         answer.notes().forEach(this::say);
         return answer.exitCode();
     }
@@ -51,7 +51,7 @@ public abstract class PrintingCommand extends ClientCommand {
         out().println(value.toPrettyString());
     }
 
-    /** Prints text, with a line feed at its end if there is none. */
+    /** Prints text, adding a final line feed if it is missing. */
     protected final void printText(String text) {
         out().print(text);
         if (!text.endsWith("\n")) {
@@ -60,15 +60,15 @@ public abstract class PrintingCommand extends ClientCommand {
     }
 
     /**
-     * What a command has found or done.
+     * The result of a command.
      *
-     * @param json     for programs; null if there is nothing to tell them
-     * @param lines    for people
-     * @param notes    what people should know besides, on standard error
+     * @param json the JSON output, or null for none
+     * @param lines the human-readable output
+     * @param notes additional messages for standard error
      * @param exitCode one of {@link ExitCode}
      */
     public record Answer(@Nullable JsonNode json, List<String> lines, List<String> notes, int exitCode) {
-        /** There is nothing to tell, or it was told already. */
+        /** A result with nothing left to print. */
         public static final Answer NONE = new Answer(null, List.of());
 
         public Answer(@Nullable JsonNode json, List<String> lines) {

@@ -16,7 +16,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Rows in aligned columns. Control characters are removed from text of others, since they could control the terminal.
+ * Formats rows in aligned columns. Control characters are removed from untrusted text, because they could control the
+ * terminal.
  */
 public final class Table {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss");
@@ -24,14 +25,14 @@ public final class Table {
     private static final int SHOWN = 10;
 
     private final List<List<String>> rows = new ArrayList<>();
-    /** What each column shows of a row that comes as JSON, by title. */
+    /** The cell extractors for JSON rows, by column title. */
     private final Map<String, Function<JsonNode, String>> cells = new LinkedHashMap<>();
 
     public Table(String... titles) {
         row(titles);
     }
 
-    /** Adds a row with as many cells as there are titles. */
+    /** Adds a row with one cell per title. */
     public void row(String... cells) {
         rows.add(Arrays.stream(cells)
                 .map(cell -> cell.isEmpty() ? "-" : printable(cell))
@@ -39,10 +40,10 @@ public final class Table {
     }
 
     /**
-     * A table of what comes as JSON.
+     * Creates a table for JSON rows.
      *
-     * @param columns with commas between them, each as {@code TITLE=field}, or {@code TITLE} alone for the field
-     *                {@code title}
+     * @param columns comma-separated columns, each {@code TITLE=field}, or just {@code TITLE} for the field {@code
+     *     title}
      */
     public static Table of(String columns) {
         Table table = new Table(columns.replaceAll("=\\w+", "").split(", "));
@@ -54,13 +55,13 @@ public final class Table {
         return table;
     }
 
-    /** Gives a column other cells than those of a field. */
+    /** Sets a custom cell extractor for a column. */
     public Table with(String title, Function<JsonNode, String> cell) {
         cells.put(title, cell);
         return this;
     }
 
-    /** Adds a row for each of these. */
+    /** Adds a row for each element. */
     public Table rows(JsonNode list) {
         list.forEach(each ->
                 row(cells.values().stream().map(cell -> cell.apply(each)).toArray(String[]::new)));
@@ -73,17 +74,17 @@ public final class Table {
                 : field.endsWith("Ms") ? time(value) : field.endsWith("Zxid") ? zxid(value) : value.asText("");
     }
 
-    /** The texts of a list, separated by commas. */
+    /** Joins the strings of a list with commas. */
     public static String joined(JsonNode texts) {
         return texts.valueStream().map(JsonNode::asText).collect(Collectors.joining(", "));
     }
 
-    /** That field of each element of a list. */
+    /** Returns the field of each element of a list. */
     public static List<String> texts(JsonNode list, String field) {
         return list.valueStream().map(each -> each.path(field).asText()).toList();
     }
 
-    /** The first of these, for messages. */
+    /** Lists the first few names, for messages. */
     public static String some(Collection<String> names) {
         return names.stream().limit(SHOWN).collect(Collectors.joining(", ")) + (names.size() > SHOWN ? ", ..." : "");
     }
@@ -92,7 +93,7 @@ public final class Table {
         lines().forEach(out::println);
     }
 
-    /** Each column begins behind the longest line so far. */
+    /** Starts each column after the longest line so far. */
     public List<String> lines() {
         List<StringBuilder> lines =
                 rows.stream().map(row -> new StringBuilder(row.get(0))).toList();
@@ -108,22 +109,22 @@ public final class Table {
         return lines.stream().map(StringBuilder::toString).toList();
     }
 
-    /** One line without control characters. */
+    /** Returns the text on one line, without control characters. */
     public static String printable(String text) {
         return text.replaceAll("[\\p{Cc}\\p{Cf}]", " ");
     }
 
-    /** Milliseconds since 1970 as local time; empty if there are none. */
+    /** Formats epoch milliseconds as local time, or returns an empty string if absent. */
     public static String time(JsonNode millis) {
         return millis.asLong() == 0 ? "" : time(millis.asLong());
     }
 
-    /** Milliseconds since 1970 as local time. */
+    /** Formats epoch milliseconds as local time. */
     public static String time(long millis) {
         return TIME.format(Instant.ofEpochMilli(millis).atZone(ZoneId.systemDefault()));
     }
 
-    /** A zxid as people read it: epoch and counter, both decimal. */
+    /** Formats a zxid as a decimal epoch and counter. */
     public static String zxid(JsonNode value) {
         long zxid = value.asLong();
         return zxid == 0 ? "" : (zxid >>> 32) + ":" + (zxid & 0xffffffffL);

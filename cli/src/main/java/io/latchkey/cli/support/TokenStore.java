@@ -16,22 +16,21 @@ import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The tokens that {@code latchkey login} has made. They are in a file that only the user can read.
+ * Stores the tokens created by {@code latchkey login} in a file that only the user can read.
  *
- * @param file null if there is no place for the file
+ * @param file null if there is no location for the file
  */
 public record TokenStore(@Nullable Path file) {
     /**
-     * The login at one server.
+     * The login for one server.
      *
-     * @param id        of the token, by which it is revoked
-     * @param authority certificates in PEM, one of which has signed the server's certificate; null if Java trusts it
-     *                  anyway
+     * @param id the token ID, used to revoke it
+     * @param authority the PEM file of the server's CA, or null for the JVM truststore
      */
     public record Login(
             String user, String id, String token, @Nullable Path authority) {}
 
-    /** The login for that HTTP API; null if there is none. */
+    /** Returns the login for an HTTP API, or null. */
     @Nullable
     public Login of(URI api) {
         JsonNode login = read().path(api.toString());
@@ -47,10 +46,10 @@ public record TokenStore(@Nullable Path file) {
     }
 
     /**
-     * The login for a server on that host; null if there is none.
+     * Returns the login for a server on the host, or null.
      *
-     * @param port of the server's HTTP API, negative if that is not known; asked for if there are logins for several
-     *     clusters on the host, of which each must see only its own
+     * @param port supplies the server's HTTP port, or a negative number if it is unknown; called if the host has logins
+     *     for several clusters, each of which must receive only its own
      */
     @Nullable
     public Login ofHost(String host, IntSupplier port) {
@@ -74,7 +73,7 @@ public record TokenStore(@Nullable Path file) {
         return api.getPort() < 0 ? usual : api.getPort();
     }
 
-    /** Keeps a login for these addresses, which belong to one cluster. */
+    /** Stores a login for the URLs of one cluster. */
     public void keep(List<URI> apis, Login login) {
         ObjectNode all = read();
         for (URI api : apis) {
@@ -87,7 +86,7 @@ public record TokenStore(@Nullable Path file) {
         write(all);
     }
 
-    /** Forgets a token, for all addresses. */
+    /** Removes a token for all URLs. */
     public void forget(String id) {
         ObjectNode all = read();
         ObjectNode rest = ApiClient.object();
@@ -97,7 +96,7 @@ public record TokenStore(@Nullable Path file) {
         write(rest);
     }
 
-    /** @throws CliException if there is no place for the file */
+    /** @throws CliException if there is no location for the file */
     public Path place() {
         if (file == null) {
             throw new CliException("cannot store the login without a home directory; set $LATCHKEY_LOGIN_FILE");
@@ -117,13 +116,13 @@ public record TokenStore(@Nullable Path file) {
         } catch (NoSuchFileException e) {
             return ApiClient.object();
         } catch (IOException e) {
-            // without the text of the parser, which could have a token in it
+            // Omit the parser's message, which could contain a token.
             throw new CliException("cannot read the login file " + file + " ("
                     + e.getClass().getSimpleName() + "); delete it and run 'latchkey login' again");
         }
     }
 
-    /** Writes the whole file or nothing. The file is readable for its owner only, even before anything is in it. */
+    /** Writes the file atomically. It is restricted to its owner before any content is written. */
     private void write(ObjectNode logins) {
         Path to = place().toAbsolutePath();
         try {

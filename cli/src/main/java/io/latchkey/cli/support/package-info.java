@@ -1,4 +1,4 @@
-/** What every command needs: options, the HTTP client, tables, exit codes. */
+/** Infrastructure shared by all commands: options, the HTTP client, tables and exit codes. */
 @NullMarked
 package io.latchkey.cli.support;
 

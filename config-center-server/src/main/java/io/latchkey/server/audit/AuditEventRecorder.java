@@ -26,28 +26,29 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Records events that change nothing in the tree, so that {@link AuditWriteRule} does not see them: a change of the leader,
- * backups, and refused sign-ins. Refused sign-ins are summed up, and written once a minute as long as there are
- * few. From then on a record stands for hours. Otherwise strangers who guess for days could push all other records out
- * of the trail. Any thread may count.
+ * Records events that do not modify the tree and are therefore invisible to {@link AuditWriteRule}: leader changes,
+ * backups and failed sign-ins.
+ *
+ * <p>Failed sign-ins are aggregated and written once a minute while they are rare. If they persist, one record covers
+ * hours, so that days of password guessing cannot evict all other records. Counting is thread-safe.
  */
 public final class AuditEventRecorder {
-    /** How often {@link #flush} is to be called, in ms. */
+    /** The interval at which to call {@link #flush}, in milliseconds. */
     public static final long FLUSH_MS = 60_000;
 
     private static final Logger log = LoggerFactory.getLogger(AuditEventRecorder.class);
-    /** So many records in a row need not wait. */
+    /** The number of consecutive records that may be written without delay. */
     private static final int AT_ONCE = 5;
-    /** After these, one may be written in this time. */
+    /** The interval between records once the burst is exhausted. */
     private static final long PAUSE_NANOS = TimeUnit.HOURS.toNanos(6);
 
     private final LongSupplier nanos;
     private final ReadAuditor reads;
     private final AtomicReference<RefusedSignIns> refused = new AtomicReference<>(RefusedSignIns.NONE);
-    /** When all records that were written would have been written, had each waited for its turn. */
+    /** The time at which the last record would have been written if every record had waited for its interval. */
     private final AtomicLong paidUntilNanos;
 
-    /** @param nanos as {@link System#nanoTime} */
+    /** @param nanos a clock like {@link System#nanoTime} */
     public AuditEventRecorder(LongSupplier nanos) {
         this.nanos = nanos;
         this.reads = new ReadAuditor(nanos);
@@ -59,15 +60,15 @@ public final class AuditEventRecorder {
     }
 
     /**
-     * Counts a refused sign-in.
+     * Counts a failed sign-in.
      *
-     * @param known whether there is a user of that name
+     * @param known whether a user with this name exists
      */
     public void refused(String name, boolean known, String address, String door) {
         refused.updateAndGet(counted -> counted.and(name, known, address, door));
     }
 
-    /** Writes what has been counted, if it is time, and who has read what. On the view's loop. */
+    /** Writes the aggregated failures if they are due, and the audited reads. Call on the view's event loop. */
     public Future<?> flush(LocalTreeView view) {
         if (!view.state().serving()) {
             return Future.succeededFuture();
@@ -80,13 +81,13 @@ public final class AuditEventRecorder {
                         .compose(done -> told);
     }
 
-    /** What is to be written now; the counting begins anew then. */
+    /** Returns the failures that are due to be written, and resets the counts. */
     public RefusedSignIns due() {
         boolean some = requireNonNull(refused.get()).count() > 0;
         return some && mayWrite() ? requireNonNull(refused.getAndSet(RefusedSignIns.NONE)) : RefusedSignIns.NONE;
     }
 
-    /** Takes one of the records that may be written now, if there is one. */
+    /** Acquires a permit to write one record, if one is available. */
     private boolean mayWrite() {
         long now = nanos.getAsLong();
         long paid = paidUntilNanos.get();
@@ -95,8 +96,8 @@ public final class AuditEventRecorder {
     }
 
     /**
-     * Records a change of the members, if the leader is of an earlier release: a newer one has put the record into the
-     * transaction of the change. On the view's loop.
+     * Records a membership change if the leader runs an earlier release. A newer leader includes the record in the
+     * change's transaction. Call on the view's event loop.
      */
     public static void changedMembers(LocalTreeView view, Caller by, DataTree changed) {
         if (by.ids().isEmpty() || AuditTrail.end(changed).zxid() == changed.zxid()) {
@@ -105,7 +106,9 @@ public final class AuditEventRecorder {
         add(view, RequestAttribution.of(by), "change", "members", "done");
     }
 
-    /** A record to be written together with the change that it is about; null if there are no users. */
+    /**
+     * Returns a request that writes a record atomically with the change it describes, or null if there are no users.
+     */
     public static @Nullable Request request(
             DataTree tree, RequestAttribution by, String action, String target, String result) {
         if (AuditTrail.node(tree) == null) {
@@ -116,7 +119,7 @@ public final class AuditEventRecorder {
         return new Request.SetData(AuditTrail.PATH, record, Request.ANY_VERSION);
     }
 
-    /** Writes several, all or none. Fails if they could not be written. */
+    /** Writes several records atomically. Fails if they could not be written. */
     static Future<?> add(LocalTreeView view, List<JsonObject> records) {
         if (AuditTrail.node(view.tree()) == null) {
             return Future.succeededFuture();
@@ -128,9 +131,9 @@ public final class AuditEventRecorder {
     }
 
     /**
-     * Writes a record. On the view's loop.
+     * Writes a record. Call on the view's event loop.
      *
-     * @return succeeds when it is committed, and also if it could not be written, which the log tells
+     * @return a future that succeeds once the record is committed, or once a failure has been logged
      */
     public static Future<?> add(
             LocalTreeView view, RequestAttribution by, String action, String target, String result) {
@@ -146,13 +149,13 @@ public final class AuditEventRecorder {
     }
 
     /**
-     * Sign-ins that were refused, summed up: how many, against whom, from where, and by which ways. However many names
-     * and addresses strangers use, only the most frequent are kept, and invented names never displace those of users.
+     * Aggregated failed sign-ins: their count, user names, source addresses and channels. Only the most frequent values
+     * are retained, however many an attacker uses, and invented names never displace those of real users.
      */
     public record RefusedSignIns(int count, Tally names, Tally addresses, Tally doors) {
         static final RefusedSignIns NONE = new RefusedSignIns(0, Tally.EMPTY, Tally.EMPTY, Tally.EMPTY);
 
-        /** @param known whether there is a user of that name */
+        /** @param known whether a user with this name exists */
         RefusedSignIns and(String name, boolean known, String address, String door) {
             return new RefusedSignIns(
                     count == Integer.MAX_VALUE ? count : count + 1,
@@ -166,8 +169,8 @@ public final class AuditEventRecorder {
         }
 
         /**
-         * The texts that came most often. Each further one makes a new tally, so they stand in a short array: to copy
-         * and to search that takes a tenth of what a map takes.
+         * An immutable tally of the most frequent strings. Each addition creates a new tally, so the entries are held
+         * in a short array, which is ten times faster to copy and search than a map.
          */
         static final class Tally {
             static final Tally EMPTY = new Tally(new Counted[0], false);
@@ -175,7 +178,7 @@ public final class AuditEventRecorder {
             private static final int SHOWN_MAX = 3;
 
             private final Counted[] kept;
-            /** Whether there were more than are kept. */
+            /** Whether any values were dropped. */
             private final boolean others;
 
             private Tally(Counted[] kept, boolean others) {
@@ -183,7 +186,7 @@ public final class AuditEventRecorder {
                 this.others = others;
             }
 
-            /** @param important whether the text stays before all that are not, however often these come */
+            /** @param important whether the entry outranks all unimportant entries, regardless of their counts */
             private record Counted(String text, int hash, boolean important, int count) {
                 boolean isLessThan(Counted other) {
                     return important == other.important ? count < other.count : other.important;
@@ -212,7 +215,7 @@ public final class AuditEventRecorder {
                 if (displaced.important && !important) {
                     return others ? this : new Tally(kept, true);
                 }
-                // who comes later may come more often, so he begins where the one ends whose place he takes
+                // A late arrival may be more frequent, so it inherits the count of the entry that it displaces.
                 int before = displaced.important == important ? displaced.count : 0;
                 return with(least, new Counted(text, hash, important, next(before)), true);
             }
@@ -227,7 +230,7 @@ public final class AuditEventRecorder {
                 return new Tally(next, more);
             }
 
-            /** The most frequent, for people. */
+            /** Lists the most frequent values in human-readable form. */
             @Override
             public String toString() {
                 String shown = Arrays.stream(kept)

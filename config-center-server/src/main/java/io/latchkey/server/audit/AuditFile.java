@@ -26,12 +26,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A file that gets a line of JSON for each record of the trail, for programs that collect logs. Each server writes all
- * records. The file may be moved away at any time.
+ * Appends each audit record to a file as one line of JSON, for log collectors. Every server writes all records. The
+ * file may be rotated at any time.
  *
- * <p>Its last line tells which record it has last, so a line and the knowledge of it are one write, which a crash can't
- * separate. While the server is down, the file may be moved away too. So the server writes by a second name of the same
- * file, which stays where it is. Only a file that was emptied says nothing: for that, the last line is kept once more.
+ * <p>The last line identifies the last delivered record, so writing a record and advancing the position are one write
+ * that a crash cannot split. Because the file may also be rotated while the server is down, the server writes through a
+ * hard link that stays in place. A truncated file carries no position, so the last line is also stored separately.
  */
 public final class AuditFile implements AuditForwarder.Receiver {
     private static final Logger log = LoggerFactory.getLogger(AuditFile.class);
@@ -45,14 +45,14 @@ public final class AuditFile implements AuditForwarder.Receiver {
 
     private final Vertx vertx;
     private final Path file;
-    /** The file that was written last, by another name. */
+    /** A hard link to the most recently written file. */
     private final Path last;
-    /** Has the line that was written last. */
+    /** Holds a copy of the last line written. */
     private final Path position;
 
     private final ActiveAlerts attention;
 
-    /** @param attention is told for how long the file can't be written, from the start on */
+    /** @param attention holds an alert while the file is not writable, including at startup */
     public AuditFile(Vertx vertx, Path file, ActiveAlerts attention) {
         this.vertx = vertx;
         this.file = file;
@@ -84,7 +84,7 @@ public final class AuditFile implements AuditForwarder.Receiver {
         }
     }
 
-    /** It is tried again: somebody may have to make the directory first. */
+    /** Reports a failure. The write is retried, because an operator may first have to create the directory. */
     private void failed(Throwable why) {
         String reason = why instanceof AccessDeniedException
                 ? "permission denied"
@@ -96,11 +96,11 @@ public final class AuditFile implements AuditForwarder.Receiver {
         }
     }
 
-    /** @param end of the trail */
+    /** @param end the end of the audit log */
     private AuditPosition position(AuditPosition end) throws IOException {
-        Files.newByteChannel(file, APPEND, rights(file)).close(); // to see whether it can be written
+        Files.newByteChannel(file, APPEND, rights(file)).close(); // Check that the file is writable.
         if (!Files.isRegularFile(file)) {
-            return end; // a pipe or a terminal
+            return end; // A pipe or a terminal.
         }
         AuditPosition here = lastIn(file);
         AuditPosition moved = lastIn(last);
@@ -110,11 +110,13 @@ public final class AuditFile implements AuditForwarder.Receiver {
         if (here == null && Files.exists(position)) {
             here = AuditPosition.in(Files.readString(position));
         }
-        // a new file begins with all there is, unless it would do so again and again
+        // A new file starts with all existing records, unless that would happen repeatedly.
         return here != null ? here : keep("") ? AuditPosition.START : end;
     }
 
-    /** Which record a file has last; null for none. Cuts off a line that was not written to its end. */
+    /**
+     * Returns the position of the last record in a file, or null if there is none. Truncates an incomplete last line.
+     */
     private static @Nullable AuditPosition lastIn(Path path) throws IOException {
         if (!Files.isRegularFile(path)) {
             return null;
@@ -125,9 +127,9 @@ public final class AuditFile implements AuditForwarder.Receiver {
             long start = channel.size() - tail.capacity();
             channel.position(start);
             while (tail.hasRemaining() && channel.read(tail) >= 0) {
-                // reads on
+                // Keep reading.
             }
-            // in which each byte is a character
+            // ISO 8859-1 maps each byte to one character.
             String text = new String(tail.array(), StandardCharsets.ISO_8859_1);
             int end = text.lastIndexOf('\n') + 1;
             String torn = text.substring(end);
@@ -148,12 +150,12 @@ public final class AuditFile implements AuditForwarder.Receiver {
     private void write(List<AuditRecord> records) throws IOException {
         StringBuilder text = new StringBuilder();
         records.forEach(record -> text.append(record.json().encode()).append('\n'));
-        Files.newByteChannel(file, APPEND, rights(file)).close(); // it may have been moved away
+        Files.newByteChannel(file, APPEND, rights(file)).close(); // The file may have been rotated.
         append(linked(), text.toString());
         keep(records.get(records.size() - 1).json().encode());
     }
 
-    /** The name by which it is found again, wherever it is moved to. */
+    /** Returns the hard link that identifies the file wherever it is moved. */
     private Path linked() {
         if (!Files.isRegularFile(file)) {
             return file;
@@ -168,11 +170,11 @@ public final class AuditFile implements AuditForwarder.Receiver {
             return last;
         } catch (IOException | UnsupportedOperationException e) {
             log.debug("cannot create a hard link to {}", file, e);
-            return file; // a file system without such names, or a directory of others
+            return file; // The file system has no hard links, or the directory belongs to another user.
         }
     }
 
-    /** @return whether that was possible */
+    /** @return whether the line was stored */
     private boolean keep(String line) {
         if (!Files.isRegularFile(file)) {
             return false;
@@ -203,7 +205,10 @@ public final class AuditFile implements AuditForwarder.Receiver {
         }
     }
 
-    /** Of a new file: it tells who did what from where, to the server's user and group alone. */
+    /**
+     * Returns the permissions of a new file. Audit records are sensitive, so only the server's user and group have
+     * access.
+     */
     private static FileAttribute<?>[] rights(Path file) throws IOException {
         return FilePermissions.of(file, "rw-r-----");
     }

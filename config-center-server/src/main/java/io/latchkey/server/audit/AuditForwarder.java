@@ -10,19 +10,19 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Brings the records of the trail to somebody outside, in order, as they are committed. None waits in a queue for that:
- * what was not brought yet is in the trail, also after a restart. One event loop's own.
+ * Forwards audit records to an external sink in commit order. There is no queue: undelivered records remain in the
+ * audit log, including across restarts. Confined to one event loop.
  */
 public final class AuditForwarder {
     private static final int AT_ONCE = 500;
     private static final int RETRY_MS = 5_000;
 
-    /** Gets the records. */
+    /** A destination for audit records. */
     public interface Receiver {
-        /** What it has got last. Asked at first, and again after each failure. */
+        /** Returns the position of the last delivered record. Called at startup and after each failure. */
         Future<AuditPosition> position(DataTree tree);
 
-        /** Takes the next. If it fails, a part may have been taken. */
+        /** Delivers the next records. After a failure, some of them may have been delivered. */
         Future<?> take(List<AuditRecord> records);
     }
 
@@ -31,7 +31,7 @@ public final class AuditForwarder {
     private final Receiver receiver;
     private boolean busy;
     private @Nullable AuditPosition position;
-    /** The trail of which the receiver has all. */
+    /** The version of the audit log that has been fully delivered. */
     private @Nullable ZNode brought;
 
     private AuditForwarder(Vertx vertx, LocalTreeView view, Receiver receiver) {
@@ -40,7 +40,7 @@ public final class AuditForwarder {
         this.receiver = receiver;
     }
 
-    /** Goes on for as long as the view shows something. On its loop. */
+    /** Forwards records for as long as the view is active. Call on the view's event loop. */
     public static void send(Vertx vertx, LocalTreeView view, Receiver receiver) {
         AuditForwarder courier = new AuditForwarder(vertx, view, receiver);
         view.started().onSuccess(started -> {

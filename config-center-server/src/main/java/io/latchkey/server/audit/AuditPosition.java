@@ -8,13 +8,13 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The last record that somebody outside has got of the trail. It is stored as that record's own line, so a file of
- * records tells its position itself.
+ * The position of the last audit record delivered to a sink. It is stored as that record's own line, so a file of
+ * records encodes its own position.
  *
- * @param number {@link #UNKNOWN} in lines of earlier releases
+ * @param number {@link #UNKNOWN} in lines written by earlier releases
  */
 record AuditPosition(long timeMs, long zxid, long number) {
-    /** Nothing of the trail was brought yet. */
+    /** The position before any record has been delivered. */
     static final AuditPosition START = new AuditPosition(0, 0, -1);
 
     private static final long UNKNOWN = -2;
@@ -23,7 +23,7 @@ record AuditPosition(long timeMs, long zxid, long number) {
         return new AuditPosition(record.timeMs(), record.zxid(), record.number());
     }
 
-    /** Null if the line is no record. */
+    /** Parses a line, or returns null if it is not a record. */
     static @Nullable AuditPosition in(String line) {
         try {
             JsonObject json = new JsonObject(Buffer.buffer(line));
@@ -41,12 +41,15 @@ record AuditPosition(long timeMs, long zxid, long number) {
         return zxid != other.zxid ? zxid < other.zxid : number < other.number;
     }
 
-    /** Whether a record comes after it: a restored backup may give numbers again, but never a zxid. */
+    /**
+     * Returns whether the record follows this position. Numbers may repeat after a restore from backup, but zxids never
+     * do.
+     */
     boolean isBefore(long recordZxid, long recordNumber) {
         return recordZxid > zxid || (recordZxid == zxid && number != UNKNOWN && recordNumber > number);
     }
 
-    /** What a reader must be told before that record, since it is not the next; null if it is. */
+    /** Returns a record that reports the gap before {@code next}, or null if there is no gap. */
     @Nullable
     AuditRecord missingBefore(AuditRecord next) {
         long from = number + 1;

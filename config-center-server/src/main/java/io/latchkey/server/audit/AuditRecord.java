@@ -14,14 +14,14 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who did what. Never a value, a password or a token.
+ * An audit record. It never contains a value, a password or a token.
  *
- * @param zxid of the change, or of the record if there was none
- * @param number in the order of the trail, without a gap
- * @param told the fields as they are stored; fields of later releases are passed on as they are
+ * @param zxid the zxid of the change, or of the record itself if nothing changed
+ * @param number the gapless sequence number in the audit log
+ * @param told the stored fields; fields from later releases are passed through unchanged
  */
 public record AuditRecord(long timeMs, long zxid, long number, JsonObject told) {
-    /** What people can do that is recorded. Records of later releases may have others. */
+    /** The audited actions. Records from later releases may contain others. */
     public static final List<String> ACTIONS = List.of(
             "make",
             "change",
@@ -37,10 +37,10 @@ public record AuditRecord(long timeMs, long zxid, long number, JsonObject told) 
 
     static final String KIND = "kind";
     private static final String DETAIL = "detail";
-    /** Of a release of many: the keys, without the namespace, which is the target. */
+    /** The field that lists the keys of a multi-key release, without the namespace, which is the target. */
     private static final String KEYS = "keys";
 
-    /** Of keys in one record: a collector of logs cuts what is much longer. */
+    /** The maximum total length of the keys in one record. Log collectors truncate much longer lines. */
     private static final int KEYS_CHARS_MAX = 3_000;
 
     private static final int NAMED_MAX = 5;
@@ -49,11 +49,11 @@ public record AuditRecord(long timeMs, long zxid, long number, JsonObject told) 
             Pattern.compile("(?:approval |settings |gray release \\d+ of )?config:(.*)", Pattern.DOTALL);
 
     /**
-     * The fields of a record.
+     * Builds the fields of a record.
      *
      * @param action one of {@link #ACTIONS}
-     * @param result {@code done}, or what happened instead
-     * @param detail what exactly has changed, as {@link AuditWriteRule} says it; empty if the rest says it all
+     * @param result {@code done}, or the actual outcome
+     * @param detail the change as described by {@link AuditWriteRule}, or empty if the other fields suffice
      */
     static JsonObject tell(RequestAttribution by, String action, String target, String result, String detail) {
         JsonObject told = new JsonObject()
@@ -72,13 +72,13 @@ public record AuditRecord(long timeMs, long zxid, long number, JsonObject told) 
         return says.isEmpty() ? told : told.put("says", says);
     }
 
-    /** The fields of one record for several keys of a namespace. */
+    /** Builds the fields of one record for several keys of a namespace. */
     static JsonObject tell(RequestAttribution by, String action, String namespace, List<String> keys) {
-        // with a slash: "delete config:orders" is about the namespace itself
+        // The slash is needed because "delete config:orders" refers to the namespace itself.
         return tell(by, action, "config:" + namespace + "/", "done", "").put(KEYS, new JsonArray(keys));
     }
 
-    /** So many keys as one record names. */
+    /** Splits keys into groups that each fit in one record. */
     static List<List<String>> parts(List<String> names) {
         List<List<String>> parts = new ArrayList<>();
         int chars = KEYS_CHARS_MAX;
@@ -98,7 +98,7 @@ public record AuditRecord(long timeMs, long zxid, long number, JsonObject told) 
         return value == null ? "" : value.toString();
     }
 
-    /** The proved identity; not what a client only says of itself. */
+    /** Returns the authenticated identity, not a name that the client merely claims. */
     public String who() {
         return text("who");
     }
@@ -117,19 +117,19 @@ public record AuditRecord(long timeMs, long zxid, long number, JsonObject told) 
                 : List.of();
     }
 
-    /** Records of earlier releases don't say it. */
+    /** Returns the retention class, which records from earlier releases do not store. */
     AuditRetentionClass kind() {
         AuditRetentionClass kind = AuditRetentionClass.of(text(KIND));
         return kind == null ? AuditRetentionClass.of(this, who -> false) : kind;
     }
 
-    /** The namespace, or the namespace and key, that it is about; null if it is about something else. */
+    /** Returns the namespace, or namespace and key, that the record refers to, or null for any other target. */
     public @Nullable String configuration() {
         Matcher about = OF_CONFIGURATION.matcher(target());
         return about.matches() ? about.group(1) : null;
     }
 
-    /** Whether it is about that namespace or key, or about what lies below. */
+    /** Returns whether the record refers to the namespace or key, or to anything under it. */
     public boolean isOf(String key) {
         String name = configuration();
         return name != null
@@ -140,15 +140,15 @@ public record AuditRecord(long timeMs, long zxid, long number, JsonObject told) 
         return name.equals(key) || name.startsWith(key.endsWith("/") ? key : key + "/");
     }
 
-    /** Whether it is about that target, alone or with others. */
+    /** Returns whether the record's targets include this one. */
     public boolean isAbout(String target) {
         return target().equals(target) || keys().stream().anyMatch(key -> target.equals(target() + key));
     }
 
     /**
-     * The same without the keys that somebody may not know; null if none is left.
+     * Returns a copy without the keys that the caller may not see, or null if none remain.
      *
-     * @param known whether he may know a key, by the name that {@link #configuration} gives to one
+     * @param known tests whether the caller may see a key, named as by {@link #configuration}
      */
     public @Nullable AuditRecord forWhoKnows(Predicate<String> known) {
         List<String> all = keys();
@@ -162,11 +162,11 @@ public record AuditRecord(long timeMs, long zxid, long number, JsonObject told) 
                 : new AuditRecord(timeMs, zxid, number, told.copy().put(KEYS, new JsonArray(left)));
     }
 
-    /** As people are shown it. */
+    /** Returns the record as shown to users. */
     public JsonObject json() {
         JsonObject json = told.copy();
         if (!json.containsKey(DETAIL)) {
-            json.put(DETAIL, ""); // as in records of earlier releases
+            json.put(DETAIL, ""); // As in records from earlier releases.
         }
         List<String> keys = keys();
         if (!keys.isEmpty()) {
@@ -181,7 +181,7 @@ public record AuditRecord(long timeMs, long zxid, long number, JsonObject told) 
         return json.put("timeMs", timeMs).put("zxid", Long.toString(zxid)).put("number", number);
     }
 
-    /** Null if these bytes are no record. */
+    /** Returns null if the bytes are not a record. */
     static @Nullable JsonObject fields(byte @Nullable [] data) {
         try {
             return new JsonObject(Buffer.buffer(data == null ? new byte[0] : data));

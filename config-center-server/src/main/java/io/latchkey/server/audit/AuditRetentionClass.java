@@ -8,19 +8,21 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which records of the audit trail push each other out. Somebody can fill only kinds that he has the rights for:
- * however much an editor changes, what administrators did stays.
+ * The retention class of an audit record. Records evict only records of the same class, and a user can fill only the
+ * classes that their permissions allow, so an editor's changes never evict an administrator's.
  */
 public enum AuditRetentionClass {
-    /** What takes the right to administer the servers, and the tokens and sign-ins of those who have it. */
+    /**
+     * Actions that require permission to administer the servers, and the tokens and sign-ins of those administrators.
+     */
     ADMINISTRATION("administration", 10_000),
-    /** What takes the right to administer a namespace, or locks. */
+    /** Actions that require permission to administer a namespace or locks. */
     NAMESPACES("namespaces", 5_000),
     /** Keys, approvals and gray releases. */
     CHANGES("changes", 5_000),
-    /** Tokens and sign-ins of all others. */
+    /** The tokens and sign-ins of all other users. */
     SIGN_INS("sign-ins", 2_000),
-    /** What was read in namespaces that are marked for it. */
+    /** Reads in namespaces that have read auditing enabled. */
     READS("reads", 5_000);
 
     private final String word;
@@ -31,7 +33,7 @@ public enum AuditRetentionClass {
         this.kept = kept;
     }
 
-    /** As settings and records name it. */
+    /** Returns the name used in settings and records. */
     public String word() {
         return word;
     }
@@ -43,7 +45,7 @@ public enum AuditRetentionClass {
                 .orElse(null);
     }
 
-    /** @param administers whether somebody may administer the servers */
+    /** @param administers tests whether an identity may administer the servers */
     static AuditRetentionClass of(AuditRecord record, Predicate<String> administers) {
         String target = record.target();
         if (record.action().equals("read")) {
@@ -55,13 +57,13 @@ public enum AuditRetentionClass {
                 || target.equals("lock")) {
             return NAMESPACES;
         } else if (target.startsWith("config:")) {
-            // a namespace is made with its first key
+            // A namespace is created implicitly with its first key.
             return target.contains("/") || record.action().equals("make") ? CHANGES : NAMESPACES;
         }
         return record.configuration() == null ? ADMINISTRATION : CHANGES;
     }
 
-    /** How many of each are kept beside the newest of all kinds, if nothing else is set. */
+    /** Returns the default number of records retained per class, in addition to the newest records of all classes. */
     public static Map<AuditRetentionClass, Integer> usualLimits() {
         Map<AuditRetentionClass, Integer> limits = new EnumMap<>(AuditRetentionClass.class);
         for (AuditRetentionClass kind : values()) {
@@ -70,7 +72,7 @@ public enum AuditRetentionClass {
         return limits;
     }
 
-    /** All of them, as settings name them. */
+    /** Returns the names of all classes, as used in settings. */
     public static String allWords() {
         return Arrays.stream(values()).map(AuditRetentionClass::word).collect(Collectors.joining(", "));
     }

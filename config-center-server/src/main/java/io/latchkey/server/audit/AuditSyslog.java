@@ -32,7 +32,7 @@ public final class AuditSyslog implements AuditForwarder.Receiver {
     private static final Logger log = LoggerFactory.getLogger(AuditSyslog.class);
     private static final String POSITION = "audit-syslog.position";
 
-    /** The facility for audits, 13, and how grave it is that somebody did something, or was refused. */
+    /** The priority, combining the log audit facility (13) with the severity of a successful or a rejected action. */
     private static final int NOTICE = 13 * 8 + 5;
 
     private static final int WARNING = 13 * 8 + 4;
@@ -47,10 +47,10 @@ public final class AuditSyslog implements AuditForwarder.Receiver {
     private boolean undelivered;
 
     /**
-     * Who gets the records.
+     * The syslog collector.
      *
-     * @param certificate to show to the collector; null for none
-     * @param authority that has signed the collector's certificate; null for those that Java trusts
+     * @param certificate the client certificate, or null for none
+     * @param authority the CA of the collector's certificate, or null for the JVM truststore
      */
     public record Collector(
             PeerAddress address,
@@ -58,8 +58,8 @@ public final class AuditSyslog implements AuditForwarder.Receiver {
             @Nullable KeyStoreSource authority) {}
 
     /**
-     * @param dataDir where it is kept what was sent
-     * @param attention is told for how long the collector can't be reached, from the start on
+     * @param dataDir the directory that stores the delivery position
+     * @param attention holds an alert while the collector is unreachable, including at startup
      */
     public AuditSyslog(Vertx vertx, Collector collector, Path dataDir, ActiveAlerts attention) {
         this.vertx = vertx;
@@ -88,7 +88,7 @@ public final class AuditSyslog implements AuditForwarder.Receiver {
         try {
             return InetAddress.getLocalHost().getHostName().replaceAll("[^!-~]", "-");
         } catch (UnknownHostException e) {
-            return "-"; // which says that it has no name
+            return "-"; // The syslog NILVALUE.
         }
     }
 
@@ -129,7 +129,7 @@ public final class AuditSyslog implements AuditForwarder.Receiver {
         }
     }
 
-    /** Without the call of the system that has failed. */
+    /** Returns the error message without the name of the failed system call. */
     private static String reason(Throwable why) {
         return String.valueOf(why.getMessage()).replaceFirst("^\\S+ connect\\(.*\\): ", "");
     }
@@ -140,7 +140,7 @@ public final class AuditSyslog implements AuditForwarder.Receiver {
                 .compose(options -> SyslogExchange.send(vertx, options, collector.address(), messages));
     }
 
-    /** @param machine as the collector is to know it */
+    /** @param machine the host name to report to the collector */
     static Buffer message(AuditRecord record, String machine) {
         int priority = record.json().getString("result", "").startsWith("refused") ? WARNING : NOTICE;
         String id = record.action().toLowerCase(Locale.ROOT).replaceAll("[^!-~]", "-");

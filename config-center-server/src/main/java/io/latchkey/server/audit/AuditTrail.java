@@ -11,16 +11,16 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The records of who did what, as a tree has them: numbered nodes. The newest stand without a gap, and before them
- * those that are kept for longer, see {@link AuditRetentionClass}. Any thread may read.
+ * Reads the audit log, which the tree stores as numbered znodes. The newest records are contiguous and are preceded by
+ * those retained longer; see {@link AuditRetentionClass}. Thread-safe.
  */
 public final class AuditTrail {
-    /** How many of the newest are kept, whatever they are about. Earlier releases keep no others. */
+    /** The number of most recent records retained regardless of class. Earlier releases retain only these. */
     public static final int KEPT = 10_000;
 
     static final String PATH = AccessStore.ROOT + "/audit";
     static final String BELOW = PATH + "/";
-    /** Has a queue for each kind: which records are kept beside the newest, the oldest first. */
+    /** Holds one queue per class, listing its retained older records, oldest first. */
     static final String OLDER = AccessStore.ROOT + "/audit-older";
 
     private AuditTrail() {}
@@ -29,12 +29,12 @@ public final class AuditTrail {
         return BELOW + number;
     }
 
-    /** Null until there are users. */
+    /** Returns null until a user exists. */
     static @Nullable ZNode node(DataTree tree) {
         return tree.node(PATH);
     }
 
-    /** The newest first. */
+    /** Returns matching records, newest first. */
     public static List<AuditRecord> newest(DataTree tree, Predicate<AuditRecord> wanted, int limit) {
         List<AuditRecord> found = new ArrayList<>();
         ZNode trail = node(tree);
@@ -72,7 +72,7 @@ public final class AuditTrail {
         return Math.max(0, trail.createCount() - KEPT);
     }
 
-    /** Numbers of the records before the newest, rising. */
+    /** Returns the numbers of the retained older records, in ascending order. */
     private static List<Long> older(ZNode trail) {
         long end = oldestOfNewest(trail);
         List<Long> older = new ArrayList<>();
@@ -88,20 +88,23 @@ public final class AuditTrail {
         return older;
     }
 
-    /** Where somebody stands who has all there is. */
+    /** Returns the position after the last record. */
     static AuditPosition end(DataTree tree) {
         ZNode trail = node(tree);
         AuditRecord newest = trail == null ? null : record(trail, trail.createCount() - 1);
         return newest == null ? AuditPosition.START : AuditPosition.of(newest);
     }
 
-    /** The records after that position, the oldest first; instead of those that are gone, one that says so. */
+    /**
+     * Returns the records after the position, oldest first. Evicted records are replaced by a record that reports the
+     * gap.
+     */
     static List<AuditRecord> after(DataTree tree, AuditPosition position, int limit) {
         ZNode trail = node(tree);
         if (trail == null) {
             return List.of();
         }
-        // a file may be older than a trail that was begun anew
+        // A file may predate an audit log that was re-created.
         AuditPosition last = position.timeMs() < trail.ctime() ? AuditPosition.START : position;
         List<AuditRecord> found = new ArrayList<>();
         for (long number : numbersAfter(trail, last)) {
@@ -127,7 +130,7 @@ public final class AuditTrail {
             ZNode node = trail.child(Long.toString(number));
             if (node != null && !position.isBefore(node.czxid(), number)) {
                 Collections.reverse(numbers);
-                return numbers; // as nearly always, after a few
+                return numbers; // The common case, reached after a few records.
             }
             numbers.add(number);
         }

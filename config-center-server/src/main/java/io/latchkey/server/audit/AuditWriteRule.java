@@ -31,9 +31,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records each change of configuration, users, roles, tokens and members, and each forced release, in the same
- * transaction as the change: so there is never one without the other. It begins with the first user. Belongs to one
- * thread.
+ * Writes an audit record for each change to configuration, users, roles, tokens and members, and for each forced
+ * release. The record is part of the same transaction, so neither exists without the other. Auditing starts when the
+ * first user is created. Confined to one thread.
  */
 public final class AuditWriteRule implements WriteRule {
     private static final String CONFIG = "/config/";
@@ -42,15 +42,18 @@ public final class AuditWriteRule implements WriteRule {
     private static final String GRAY = ReservedPath.GRAY_RELEASES + "/";
     private static final String SETTINGS = ReservedPath.NAMESPACE_SETTINGS + "/";
 
-    /** How the targets of keys begin, before their namespace. */
+    /** The prefix of key targets, before the namespace. */
     private static final String KEYS = "config:";
 
-    /** Up to so many keys of a namespace have a record each. Those of large releases would push others out. */
+    /**
+     * Up to this many keys of a namespace get one record each. Individual records for large releases would evict other
+     * records.
+     */
     private static final int SINGLE_KEYS_MAX = 10;
 
-    /** By these people sign in; that they have changed is all that is told. */
+    /** Credential fields. Records state only that they changed. */
     private static final Set<String> SECRETS = Set.of("password", "sasl", "saslNarrow");
-    /** The record has them already, or they say nothing to people. */
+    /** Fields that are already in the record or are meaningless to users. */
     private static final Set<String> LEFT_OUT = Set.of("v", "hash", "madeBy", "madeMs", "source", "ended");
 
     private static final int DETAIL_MAX = 1_000;
@@ -59,12 +62,12 @@ public final class AuditWriteRule implements WriteRule {
     private final int newest;
     private final Map<AuditRetentionClass, Integer> limits;
 
-    /** @param newest how many records are kept, whatever they are about */
+    /** @param newest the number of most recent records to retain, regardless of class */
     public AuditWriteRule(int newest) {
         this(newest, Map.of());
     }
 
-    /** @param limits how many are kept of each kind, beside the newest */
+    /** @param limits the number of additional records to retain per class */
     public AuditWriteRule(int newest, Map<AuditRetentionClass, Integer> limits) {
         this.newest = newest;
         this.limits = Map.copyOf(limits);
@@ -83,12 +86,12 @@ public final class AuditWriteRule implements WriteRule {
         return all.isEmpty() ? List.of() : new AuditShelf(tree, newest, limits).with(all);
     }
 
-    /** @param told a record that a server has sent, as {@link AuditEventRecorder} does it; null for a change */
+    /** @param told a record submitted by a server through {@link AuditEventRecorder}, or null for a change */
     private record Place(String path, boolean acl, @Nullable JsonObject told) {}
 
-    /** What has become of each place that is recorded. */
+    /** Returns the action performed on each audited location. */
     private static Map<Place, String> deeds(DataTree before, List<Change> changes) {
-        Map<Place, String> deeds = Map.of(); // as with most writes
+        Map<Place, String> deeds = Map.of(); // The common case.
         for (Change change : changes) {
             String path = change instanceof Change.OfNode c ? c.path() : null;
             String action = change instanceof Change.Created
@@ -116,7 +119,7 @@ public final class AuditWriteRule implements WriteRule {
         }
     }
 
-    /** What was changed, for the record; null if changes of that path are not recorded. */
+    /** Returns the record's target for a path, or null if changes to the path are not audited. */
     private static @Nullable String what(String path) {
         if (path.startsWith(CONFIG)) {
             return Resource.path(path).toString();
@@ -126,12 +129,12 @@ public final class AuditWriteRule implements WriteRule {
             return "session";
         } else if (path.startsWith(AccessStore.ROOT + "/")) {
             String below = path.substring(AccessStore.ROOT.length() + 1);
-            // an account comes and goes with its user
+            // An account is created and deleted with its user.
             return below.indexOf('/') < 0 || path.startsWith(OidcAccounts.PATH) ? null : below.replaceFirst("s/", " ");
         } else if (path.startsWith(FORCED_RELEASES)) {
             return "lock";
         } else if (path.startsWith(DRAFTS)) {
-            // its author can change a draft as often as he likes; what counts is who approves it
+            // An author may edit a draft freely; only its approval is audited.
             return path.endsWith("/approval") ? "approval " + Resource.path(path) : null;
         } else if (path.startsWith(GRAY)) {
             String[] parts = path.substring(GRAY.length()).split("/", -1);
@@ -206,16 +209,18 @@ public final class AuditWriteRule implements WriteRule {
 
         private boolean isLeftOut(String path, String action) {
             if (path.equals(Request.StoreMembers.PATH)) {
-                return by.equals(RequestAttribution.SERVER); // the servers end a change by themselves
+                return by.equals(RequestAttribution.SERVER); // The servers finish a change automatically.
             }
             return switch (action) {
-                case "change" -> path.startsWith(AccessStore.SESSIONS + "/"); // only marks it as used
+                case "change" -> path.startsWith(AccessStore.SESSIONS + "/"); // Only marks the session as used.
                 case "delete" -> path.startsWith(DRAFTS) || isConsequence(path);
                 default -> false;
             };
         }
 
-        /** Whether a sign-in ends because of what another has done to its user, for which there is a record. */
+        /**
+         * Returns whether a sign-in ends because of another identity's change to its user, which has its own record.
+         */
         private boolean isConsequence(String path) {
             String user = AccessStore.userOfSession(before, path);
             return user != null && !user.equals(by.who()) && !by.door().equals("server");
@@ -240,13 +245,13 @@ public final class AuditWriteRule implements WriteRule {
     }
 
     /**
-     * Puts records at the end of the trail. Whatever is no longer among the newest goes, unless its kind is kept for
-     * longer: then it stays where it is, and its number goes into the queue of its kind, which tells later which record
-     * is the oldest. One transaction's own.
+     * Appends records to the audit log. A record that is no longer among the newest is deleted, unless its class is
+     * retained longer. In that case it stays in place and its number is added to the queue of its class, which
+     * determines the eviction order. Used for a single transaction.
      */
     private static final class AuditShelf {
         private static final List<Acl> ACL = AccessChange.SERVER_ONLY;
-        /** More than one goes when a limit was lowered. */
+        /** More than one record is evicted after a limit has been lowered. */
         private static final int DROPPED_AT_ONCE = 10;
 
         private final DataTree tree;
@@ -256,9 +261,9 @@ public final class AuditWriteRule implements WriteRule {
         private final List<Txn> txns = new ArrayList<>();
 
         /**
-         * @param tree as it is before the records
-         * @param newest how many are kept whatever they are about
-         * @param limits how many others are kept of each kind
+         * @param tree the tree before the records are added
+         * @param newest the number of most recent records to retain, regardless of class
+         * @param limits the number of additional records to retain per class
          */
         AuditShelf(DataTree tree, int newest, Map<AuditRetentionClass, Integer> limits) {
             this.tree = tree;
@@ -266,7 +271,7 @@ public final class AuditWriteRule implements WriteRule {
             this.limits = limits;
         }
 
-        /** What adds these records, the oldest first. */
+        /** Returns the transactions that append the records, oldest first. */
         List<Txn> with(List<JsonObject> records) {
             ZNode trail = AuditTrail.node(tree);
             if (trail == null) {
@@ -295,7 +300,7 @@ public final class AuditWriteRule implements WriteRule {
             txns.add(new Txn.Create(path, data, ACL, NodeKind.PERSISTENT, 0));
         }
 
-        /** Numbers of the records of one kind that are kept though they are old. Its nodes stand without a gap. */
+        /** The numbers of the retained older records of one class. Its znodes are numbered without gaps. */
         private final class Queue {
             private final String path;
             private final int limit;
@@ -337,10 +342,10 @@ public final class AuditWriteRule implements WriteRule {
                 ZNode entry = node == null ? null : node.child(Long.toString(place));
                 byte[] number = entry == null ? null : entry.data();
                 if (number == null) {
-                    return; // only just added: it goes with one of the next records
+                    return; // Just added; a later record evicts it.
                 }
                 String record = AuditTrail.BELOW + new String(number, StandardCharsets.US_ASCII);
-                if (tree.node(record) != null) { // a leader of an earlier release deletes all that are old
+                if (tree.node(record) != null) { // A leader on an earlier release deletes all old records.
                     txns.add(new Txn.Delete(record));
                 }
                 txns.add(new Txn.Delete(path + "/" + place));
@@ -349,8 +354,8 @@ public final class AuditWriteRule implements WriteRule {
     }
 
     /**
-     * What somebody has changed of a user, a role, a token or the settings of a namespace, as {@code roles viewer ->
-     * admin, new password}. Never a secret.
+     * Describes the change to a user, role, token or namespace settings, such as {@code roles viewer -> admin, new
+     * password}. Never includes a secret.
      */
     private static String difference(byte @Nullable [] before, byte @Nullable [] after) {
         JsonObject was = Objects.requireNonNullElseGet(AuditRecord.fields(before), JsonObject::new);
@@ -372,7 +377,7 @@ public final class AuditWriteRule implements WriteRule {
         return all.length() <= DETAIL_MAX ? all : all.substring(0, DETAIL_MAX) + "...";
     }
 
-    /** Empty for what is as if it were not there. */
+    /** Returns an empty string for a value that is equivalent to an absent one. */
     private static String text(@Nullable Object value) {
         if (value instanceof JsonArray list) {
             return list.stream().map(String::valueOf).collect(Collectors.joining(" and "));

@@ -26,13 +26,12 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who has read which key, in the namespaces whose people want to know it. The trail gets one record an hour for the
- * same reader, address and way in, however often he reads; all that he has begun to read in a minute is in one. Any
- * thread.
+ * Audits key reads in the namespaces that enable it. The audit log gets at most one record per hour for the same
+ * reader, address and channel. All keys that a reader first reads within one minute share a record. Thread-safe.
  */
 public final class ReadAuditor {
     private static final long HOUR_NANOS = TimeUnit.HOURS.toNanos(1);
-    /** Of one hour. Beyond that, only the namespace is told. */
+    /** The maximum number of keys tracked per hour. Beyond it, only the namespace is recorded. */
     private static final int KEYS_MAX = 50_000;
 
     private static final int READS_MAX = 2 * KEYS_MAX;
@@ -44,7 +43,7 @@ public final class ReadAuditor {
     private final AtomicLong sinceNanos;
     private volatile Marked marked = new Marked(null, Set.of());
 
-    /** @param key empty for all that the reader may read */
+    /** @param key empty for all keys that the reader may read */
     private record Read(Reader reader, String key) {}
 
     private record Reader(String who, String door, RequestOrigin origin, String namespace, boolean allowed) {
@@ -69,33 +68,33 @@ public final class ReadAuditor {
         }
     }
 
-    /** @param settings of all namespaces: a node is another one when something below it has changed */
+    /** @param settings the parent znode of all namespace settings, whose identity changes with any change under it */
     private record Marked(@Nullable ZNode settings, Set<String> namespaces) {}
 
-    /** @param nanos as {@link System#nanoTime} */
+    /** @param nanos a clock like {@link System#nanoTime} */
     ReadAuditor(LongSupplier nanos) {
         this.nanos = nanos;
         this.sinceNanos = new AtomicLong(nanos.getAsLong());
     }
 
-    /** Changes when everything is to be told again. */
+    /** Returns the current period. When it changes, all reads are recorded again. */
     public long hour() {
         return sinceNanos.get();
     }
 
     /**
-     * Somebody asks for a value.
+     * Records an attempt to read a value.
      *
-     * @param target a key; or a namespace, for all that he may read there
-     * @param allowed whether he gets it
+     * @param target a key, or a namespace for all of its readable keys
+     * @param allowed whether the read was permitted
      */
     public void note(DataTree tree, Resource target, boolean allowed, Supplier<RequestAttribution> by) {
         int slash = target.name().indexOf('/');
         String namespace = slash < 0 ? target.name() : target.name().substring(0, slash);
         if (target.kind() == Resource.Kind.CONFIG && isMarked(tree, namespace)) {
             RequestAttribution who = by.get();
-            RequestOrigin origin =
-                    new RequestOrigin(who.address(), who.origin().way(), ""); // what clients say may differ each time
+            RequestOrigin origin = new RequestOrigin(
+                    who.address(), who.origin().way(), ""); // Client-supplied details may differ on each request.
             Reader reader = new Reader(who.who(), who.door(), origin, namespace, allowed);
             add(new Read(reader, slash < 0 ? "" : target.name().substring(slash + 1)));
         }
@@ -105,8 +104,8 @@ public final class ReadAuditor {
         return isOn(tree) && marked.namespaces().contains(namespace);
     }
 
-    /** Whether there is any namespace whose reads are told. */
-    @SuppressWarnings("ReferenceEquality") // a node below which nothing has changed is the same object
+    /** Returns whether any namespace audits reads. */
+    @SuppressWarnings("ReferenceEquality") // An unchanged subtree is the same object.
     public boolean isOn(DataTree tree) {
         ZNode settings = tree.node(NamespaceSettings.ROOT);
         Marked last = marked;
@@ -121,7 +120,7 @@ public final class ReadAuditor {
 
     private void add(Read read) {
         if (known.contains(read)) {
-            return; // as nearly always
+            return; // The common case.
         }
         int all = known.size();
         Read kept = all < KEYS_MAX ? read : new Read(read.reader(), "");
@@ -132,7 +131,7 @@ public final class ReadAuditor {
         }
     }
 
-    /** Writes what is new. On the view's loop, once a minute. */
+    /** Writes the pending reads. Call once a minute on the view's event loop. */
     Future<?> tell(LocalTreeView view) {
         long now = nanos.getAsLong();
         long since = sinceNanos.get();
@@ -150,7 +149,7 @@ public final class ReadAuditor {
         return records.isEmpty()
                 ? Future.succeededFuture()
                 : AuditEventRecorder.add(view, records)
-                        .onFailure(e -> untold.addAll(reads)); // the next minute may be better
+                        .onFailure(e -> untold.addAll(reads)); // Retry at the next flush.
     }
 
     private static List<JsonObject> records(List<Read> reads) {

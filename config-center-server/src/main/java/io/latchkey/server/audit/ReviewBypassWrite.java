@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * A change that is made although the namespace asks for a review. The release tells it, and so does the audit trail.
+ * A write that bypasses the namespace's review requirement. Both the release and the audit log record the bypass.
  *
- * @param by who does it; must be allowed to administer the namespace
+ * @param by the caller, who must be allowed to administer the namespace
  */
 public record ReviewBypassWrite(ConfigWrite write, String namespace, RequestAttribution by, String comment)
         implements ConfigWrite {

@@ -58,7 +58,7 @@ final class SyslogExchange {
     }
 
     /** Vert.x can only close both directions at once, so this uses the Netty channel. */
-    @SuppressWarnings("FutureReturnValueIgnored") // a failed shutdown ends in a reset or in the timeout
+    @SuppressWarnings("FutureReturnValueIgnored") // A failed shutdown results in a reset or a timeout.
     private void halfClose(NetSocket socket) {
         if (delivered.future().isComplete()) {
             return;

@@ -24,7 +24,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A backup: a file with checksums that holds the tree as it was at one zxid. */
+/** Reads and writes backups. A backup is a checksummed file that holds the tree at one zxid. */
 public final class Backup {
     private static final String PATH = ReservedPath.BACKUP;
 
@@ -34,7 +34,7 @@ public final class Backup {
 
     private Backup() {}
 
-    /** Takes a while for a large tree. Other threads may use the tree meanwhile. */
+    /** Writes a backup, which is slow for a large tree. Other threads may use the tree concurrently. */
     public static void write(DataTree tree, OutputStream out) throws IOException {
         BackupFile.write(out, tree.zxid(), body -> TreeFormat.write(tree, body));
     }
@@ -81,7 +81,7 @@ public final class Backup {
         } else if (first.startsWith("\u001f\u008b") || first.startsWith("(\u00b5/\u00fd")) {
             return "the file is compressed; decompress it first, for example: gunzip -c FILE | latchkey restore -";
         }
-        // the second is how gpg begins a message to a key, the third one with a password
+        // GPG starts a public-key message and a password-encrypted message with different bytes.
         return first.startsWith("age-encryption")
                         || first.startsWith("-----BEGIN")
                         || first.matches("(?s)[\u0084\u0085\u008c\u00c1\u00c3].*")
@@ -89,7 +89,7 @@ public final class Backup {
                 : null;
     }
 
-    /** To be submitted when a backup is complete: a node of the tree changes with each. */
+    /** Returns the submission that records a completed backup by updating a znode. */
     public static Submission taken(DataTree tree) {
         return Submission.ofServer(
                 tree.node(PATH) == null
@@ -97,7 +97,7 @@ public final class Backup {
                         : new Request.SetData(PATH, null, Request.ANY_VERSION));
     }
 
-    /** When one was last taken, of whichever server, in ms since 1970; 0 if none was. */
+    /** Returns the time of the last backup on any server in epoch milliseconds, or 0 if there has been none. */
     public static long lastMs(DataTree tree) {
         ZNode node = tree.node(PATH);
         return node == null ? 0 : node.stat().mtime();

@@ -18,18 +18,18 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes a server's data directory from a backup. This is done for each server of an ensemble, with the same file and
- * the same options, so that all servers get the same data.
+ * Creates a server's data directory from a backup. Run it for every server in the cluster with the same file and
+ * options, so that all get the same data.
  */
 public final class BackupRestore {
     private static final long EPOCHS_AHEAD = RestoreMarker.EPOCHS_AHEAD;
-    /** Clients read a zxid as a signed number, so an epoch has 31 bits; the new ensemble needs some more. */
+    /** Clients read a zxid as a signed number, so an epoch has 31 bits. The restored cluster needs some headroom. */
     private static final long EPOCH_MAX = Integer.MAX_VALUE - EPOCHS_AHEAD;
 
     private final ProgressListener progress;
     private final LongSupplier wallClockMs;
 
-    /** @param progress is told how far the restore is */
+    /** @param progress receives progress reports */
     public BackupRestore(ProgressListener progress) {
         this(progress, WallClock::nowMs);
     }
@@ -40,20 +40,20 @@ public final class BackupRestore {
     }
 
     /**
-     * Options of a restore.
+     * Restore options.
      *
-     * @param epoch the epoch to begin with; null for one far above the epoch of the backup
-     * @param replace whether to move existing data aside; otherwise existing data is an error
-     * @param withoutTokens whether to leave out all tokens, so that nobody can sign in with them
+     * @param epoch the initial epoch, or null for one far above the backup's
+     * @param replace whether to quarantine existing data instead of failing
+     * @param withoutTokens whether to omit all tokens, so that they can no longer authenticate
      */
     public record Options(@Nullable Long epoch, boolean replace, boolean withoutTokens) {}
 
     /**
-     * What was restored.
+     * The result of a restore.
      *
-     * @param zxid of the backup
-     * @param sessions number of client sessions in the backup; they have ended
-     * @param aside where the data is now that was there before; null if there was none
+     * @param zxid the backup's zxid
+     * @param sessions the number of client sessions in the backup, all of which have ended
+     * @param aside the location of the previous data, or null if there was none
      */
     public record Outcome(
             long zxid,
@@ -66,8 +66,8 @@ public final class BackupRestore {
     /**
      * Reads the backup and writes the data directory.
      *
-     * @param toLogs directory for the journal; may be the same as {@code to}
-     * @throws IOException the message says what is wrong and what to do; nothing has changed unless it says so
+     * @param toLogs the journal directory, which may equal {@code to}
+     * @throws IOException with the reason and the fix; nothing has changed unless the message says so
      */
     public Outcome run(Path backup, Path to, Path toLogs, Options options) throws IOException {
         return run(new BackupSource.OfFile(backup), to, toLogs, options);
@@ -104,19 +104,19 @@ public final class BackupRestore {
                 aside);
     }
 
-    /** The epoch must be greater than all that clients have seen, so that no zxid or fencing token comes twice. */
+    /** Requires an epoch above any that clients have seen, so that no zxid or fencing token is reused. */
     private static void check(long epoch, long ofBackup, long known) throws IOException {
         long seen = Math.max(ofBackup, known);
         if (epoch > seen && epoch <= EPOCH_MAX) {
             return;
         }
-        long next = (seen / EPOCHS_AHEAD + 2) * EPOCHS_AHEAD; // rounded, so that all servers propose the same epoch
+        long next = (seen / EPOCHS_AHEAD + 2) * EPOCHS_AHEAD; // Round up, so that all servers suggest the same epoch.
         throw new IOException(
                 "epoch " + epoch + (epoch > seen ? " is too large: " : " is too small: ") + "clients have seen epoch "
                         + seen + ". Restore every server with --epoch " + Math.min(next, EPOCH_MAX));
     }
 
-    /** The last epoch in the existing data. It may be above that of the backup, if this backup was restored before. */
+    /** Returns the last epoch in the existing data, which may exceed the backup's if it was restored before. */
     private static long knownEpoch(Path dataDir, Path logDir) throws IOException {
         OfflineServerData data = OfflineServerData.read(dataDir, logDir);
         if (data.user() != null) {

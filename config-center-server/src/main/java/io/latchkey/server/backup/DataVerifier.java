@@ -17,16 +17,15 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether the data of a server is sound: every checksum, every digest, and whether snapshots and journal lead to the
- * same tree.
+ * Verifies a server's data: every checksum, every digest, and that the snapshots and the journal yield the same tree.
  *
- * @param problems what is wrong; empty if all is well
- * @param replayed transactions of the journal that were applied to a tree, each with its digest
- * @param tree what they led to; null if there is no tree to begin with
+ * @param problems the errors found, or empty
+ * @param replayed the number of journal transactions applied and checked against their digests
+ * @param tree the resulting tree, or null if there was no tree to start from
  */
 public record DataVerifier(
         List<String> problems, int replayed, @Nullable DataTree tree) {
-    /** @throws IOException if the system fails */
+    /** @throws IOException if an I/O error occurs */
     public static DataVerifier of(OfflineServerData data) throws IOException {
         return new Verifier(data).verify();
     }
@@ -66,7 +65,7 @@ public record DataVerifier(
             }
         }
 
-        /** The trees of all snapshots that can be read. */
+        /** Returns the trees of all readable snapshots. */
         private List<DataTree> trees() throws IOException {
             List<DataTree> trees = new ArrayList<>();
             for (SnapshotReport snapshot : data.snapshots()) {
@@ -95,7 +94,7 @@ public record DataVerifier(
             }
         }
 
-        /** Replays the journal from the oldest tree from which it goes on, so that as much as possible is checked. */
+        /** Replays the journal from the oldest tree that it continues, to verify as much as possible. */
         private @Nullable DataTree replay(List<DataTree> trees) {
             DataTree tree = beginning(trees);
             for (Proposal proposal : data.journal().log()) {

@@ -12,14 +12,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives files to the owner of the directory that they are put into. Servers have users of their own, and root makes
- * data for them: a server could not read what stayed root's.
+ * Transfers new files to the owner of their directory. Servers run as dedicated users and could not read data that root
+ * created for them.
  */
 public final class DirectoryOwner {
     private static final int ROOT = 0;
 
     private final Path folder;
-    /** The folder itself, or what is above it if it is still to be made. Null if the file system knows no owners. */
+    /** The directory, or its nearest existing ancestor. Null if the file system has no owners. */
     private final @Nullable Path nearest;
 
     private final @Nullable PosixFileAttributes owner;
@@ -30,7 +30,7 @@ public final class DirectoryOwner {
         this.owner = owner;
     }
 
-    /** Looks who owns it. Called before anything is made there. */
+    /** Determines the directory's owner. Call before creating anything in it. */
     public static DirectoryOwner of(Path folder) throws IOException {
         Path absolute = folder.toAbsolutePath().normalize();
         @Nullable Path there = absolute;
@@ -45,10 +45,10 @@ public final class DirectoryOwner {
     }
 
     /**
-     * Gives these to the owner, with all that is in them, and the folder if it was made since. What others than root
-     * have made stays theirs.
+     * Recursively transfers the paths to the owner, including the directory if it was created since. Files not owned by
+     * root are unchanged.
      *
-     * @throws IOException if this is not allowed; the message says what to do
+     * @throws IOException if this is not permitted; the message gives the fix
      */
     public void give(List<Path> made) throws IOException {
         if (owner == null) {
@@ -68,7 +68,7 @@ public final class DirectoryOwner {
         }
     }
 
-    /** A second name of a file may be anybody's, so a file with several stays as it is. */
+    /** Skips a file with several hard links, because another link may belong to any user. */
     private void give(Path path) throws IOException {
         PosixFileAttributes now = Files.readAttributes(path, PosixFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
         boolean roots = Integer.valueOf(ROOT).equals(Files.getAttribute(path, "unix:uid", LinkOption.NOFOLLOW_LINKS));

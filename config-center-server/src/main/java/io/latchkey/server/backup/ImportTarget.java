@@ -15,19 +15,18 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Writes an imported tree so that a server starts with it as with its own data. Everything is written to a separate
- * directory and moved to its place at the end. So no server ever starts with half of the data. What root writes belongs
- * to the owner of the directory.
+ * Writes an imported tree as a server's own data. Everything is written to a staging directory and then moved into
+ * place, so a server never starts with partial data. Files written by root are transferred to the directory's owner.
  */
 public final class ImportTarget {
-    /** If a data directory has a directory of this name, an import has begun there and not ended. */
+    /** The staging directory. Its presence in a data directory indicates an unfinished import. */
     public static final String UNFINISHED = "importing";
 
     private static final String JOURNAL = "journal";
     private static final String SNAPSHOTS = "snapshots";
     private static final String OURS = "latchkey\\..*|damaged-\\d+";
 
-    /** The size of the only segment of the journal, which is nearly empty. */
+    /** The size of the journal's only segment, which is nearly empty. */
     private static final int SEGMENT_BYTES = 1 << 16;
 
     private static final int RECORD_BYTES_MAX = 1 << 10;
@@ -36,8 +35,8 @@ public final class ImportTarget {
     private final Path logDir;
 
     /**
-     * @param logDir where the journal is to be; may be the same
-     * @throws IOException if there are data already; the message says so
+     * @param logDir the journal directory, which may equal the data directory
+     * @throws IOException if data already exists
      */
     public ImportTarget(Path dataDir, Path logDir) throws IOException {
         this.dataDir = dataDir;
@@ -55,17 +54,17 @@ public final class ImportTarget {
         return List.of(logDir.resolve(JOURNAL), dataDir.resolve(SNAPSHOTS));
     }
 
-    /** Whether these directories have data already. */
+    /** Returns whether the directories already contain data. */
     public static boolean isUsed(Path dataDir, Path logDir) {
         return homes(dataDir, logDir).stream().anyMatch(Files::exists);
     }
 
     /**
-     * Moves the existing data aside. A server that starts now begins as with an empty disk, without a vote.
+     * Quarantines the existing data. The server then starts as if its disk were empty, without a vote.
      *
-     * @param why a sentence for people
-     * @return where the old data is now
-     * @throws IOException also if a server uses the data
+     * @param why a human-readable reason
+     * @return the new location of the old data
+     * @throws IOException if this fails or a server is using the data
      */
     public static Path setAside(Path dataDir, Path logDir, String why) throws IOException {
         DirectoryOwner dataOwner = DirectoryOwner.of(dataDir);
@@ -76,7 +75,7 @@ public final class ImportTarget {
         return aside;
     }
 
-    /** What a server has in its directory: there may be a ZooKeeper's files beside it. */
+    /** Returns the server's own files in a directory, which may also contain ZooKeeper's. */
     private static List<Path> ours(Path directory) throws IOException {
         try (Stream<Path> all = Files.list(directory)) {
             return all.filter(path -> path.getFileName().toString().matches(OURS))
@@ -89,8 +88,8 @@ public final class ImportTarget {
     }
 
     /**
-     * @param epoch by which servers tell who has the newest history: the same on all
-     * @param promised the first leader takes a greater epoch; may differ between servers
+     * @param epoch the epoch used to compare histories, which must be the same on all servers
+     * @param promised the epoch that the first leader must exceed, which may differ between servers
      */
     public void write(DataTree tree, long epoch, long promised) throws IOException {
         Path data = dataDir.resolve(UNFINISHED);
@@ -108,7 +107,7 @@ public final class ImportTarget {
         }
         dataOwner.give(List.of(data));
         logOwner.give(List.of(log));
-        // in this order: a server refuses to start if it finds snapshots without a journal
+        // The order matters: a server does not start if it finds snapshots without a journal.
         RetryingFileOps.move(data.resolve(SNAPSHOTS), dataDir.resolve(SNAPSHOTS));
         RetryingFileOps.move(log.resolve(JOURNAL), logDir.resolve(JOURNAL));
         delete(data);

@@ -12,19 +12,19 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where the histories of two servers begin to differ. It is no difference if one of them goes on further.
+ * The point at which the histories of two servers diverge. One history being longer is not a divergence.
  *
- * @param after both journals still have what comes after this zxid
- * @param upTo the last zxid that both have
- * @param compared transactions that both have, and that are the same
- * @param first the first difference, null if there is none
+ * @param after the zxid after which both journals are complete
+ * @param upTo the last zxid that both contain
+ * @param compared the number of identical transactions in both
+ * @param first the first mismatch, or null
  */
 public record JournalDivergence(
         long after, long upTo, int compared, @Nullable Finding first) {
-    /** What each of the two has at a zxid, in words. */
+    /** Describes what each server has at a zxid. */
     public record Finding(long zxid, String left, String right) {}
 
-    /** @throws IOException if the system fails */
+    /** @throws IOException if an I/O error occurs */
     public static JournalDivergence between(OfflineServerData left, OfflineServerData right) throws IOException {
         long after = Math.max(left.journal().floor(), right.journal().floor());
         long upTo = Math.min(left.journal().last(), right.journal().last());
@@ -75,7 +75,7 @@ public record JournalDivergence(
                         + TxnReport.summary(proposal);
     }
 
-    /** Snapshots at the same zxid hold the same tree. */
+    /** Checks that snapshots at the same zxid hold the same tree. */
     private static @Nullable Finding snapshots(OfflineServerData left, OfflineServerData right) throws IOException {
         Map<Long, SnapshotReport> theirs = new HashMap<>();
         right.snapshots().forEach(snapshot -> theirs.put(snapshot.zxid(), snapshot));

@@ -19,10 +19,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The data of one server as it was found, in memory.
+ * The data of a stopped or running server as found on disk, loaded into memory.
  *
- * @param directory as it was named
- * @param user the process that uses the directory now, null if none does
+ * @param directory the directory as specified
+ * @param user the process that is using the directory, or null
  */
 public record OfflineServerData(
         Path directory,
@@ -30,18 +30,18 @@ public record OfflineServerData(
         JournalReport journal,
         List<SnapshotReport> snapshots,
         @Nullable String user) {
-    /** The default of data.dir. */
+    /** The default of {@code data.dir}. */
     private static final String USUAL_NAME = "data";
 
     /**
-     * @param logDir where the journal is; null if in {@code directory}
-     * @throws IOException if nothing is there, or the system fails
+     * @param logDir the journal directory, or null if it is in {@code directory}
+     * @throws IOException if there is no data or an I/O error occurs
      */
     public static OfflineServerData read(Path directory, @Nullable Path logDir) throws IOException {
         return read(directory, logDir, (position, step) -> {});
     }
 
-    /** The same; {@code visitor} also gets every record of the journal. */
+    /** Reads the data and passes every journal record to {@code visitor}. */
     public static OfflineServerData read(Path directory, @Nullable Path logDir, RecordVisitor visitor)
             throws IOException {
         DataFiles files = files(directory, logDir == null ? directory : logDir);
@@ -59,7 +59,7 @@ public record OfflineServerData(
         }
     }
 
-    /** The accepted proposal with that zxid, null if the history does not have it. */
+    /** Returns the accepted proposal with the zxid, or null if it is not in the history. */
     @Nullable
     Proposal proposal(long zxid) {
         for (Proposal proposal : journal.log()) {
@@ -70,16 +70,16 @@ public record OfflineServerData(
         return null;
     }
 
-    /** The tree of a snapshot. */
+    /** Loads a snapshot's tree. */
     DataTree tree(SnapshotReport snapshot) throws IOException {
         return files.read(snapshot, TreeFormat::read);
     }
 
     /**
-     * The tree that the server would start with.
+     * Returns the tree that the server would start with.
      *
-     * @param progress is told how far the work is
-     * @throws IOException saying what is wrong and what to do
+     * @param progress receives progress reports
+     * @throws IOException with the reason and the fix
      */
     public DataTree last(ProgressListener progress) throws IOException {
         if (user != null) {

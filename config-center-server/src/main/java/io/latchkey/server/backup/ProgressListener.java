@@ -1,15 +1,15 @@
 package io.latchkey.server.backup;
 
-/** Is told how far long work is. */
+/** Receives progress reports from long-running work. */
 @FunctionalInterface
 public interface ProgressListener {
-    /** The progress is told after each of so many znodes. */
+    /** The number of znodes between reports. */
     int STEP = 100_000;
 
-    /** @param line for people */
+    /** @param line a human-readable message */
     void tell(String line);
 
-    /** Tells only every {@link #STEP} znodes. */
+    /** Reports a count once every {@link #STEP} znodes. */
     default void count(String what, long done) {
         if (done % STEP == 0) {
             tell(String.format("%s %,d znodes", what, done));

@@ -15,11 +15,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One record of a journal that holds a transaction.
+ * A journal record that holds a transaction.
  *
- * @param inHistory whether the history holds it now; otherwise it was cut off, truncated, or a snapshot took its place
- * @param txn null if it can't be decoded
- * @param config the configuration that comes with it, if one does
+ * @param inHistory whether it is part of the current history, rather than torn, truncated or superseded by a snapshot
+ * @param txn null if it cannot be decoded
+ * @param config the membership that it carries, if any
  */
 public record TxnReport(
         RecordVisitor.Position position,
@@ -30,8 +30,8 @@ public record TxnReport(
         @Nullable QuorumConfig config) {
 
     /**
-     * All records of that zxid in the journal, in their order. There may be several, since a truncated transaction may
-     * have been written again.
+     * Returns all journal records with the zxid, in order. There may be several, because a truncated transaction may
+     * have been rewritten.
      */
     public static List<TxnReport> find(Path directory, @Nullable Path logDir, long zxid) throws IOException {
         List<RecordVisitor.Position> positions = new ArrayList<>();
@@ -61,7 +61,7 @@ public record TxnReport(
         }
     }
 
-    /** What the transaction does, in one line. */
+    /** Describes the transaction in one line. */
     static String summary(Proposal proposal) {
         TxnRecord txn = decoded(proposal);
         return txn == null

@@ -1,7 +1,7 @@
 /**
- * Data of a server that has stopped, and backups. {@link Backup} writes and reads everything that the ensemble holds,
- * {@link BackupRestore} makes a data directory of it. {@link OfflineServerData} reads journals and snapshots without changing
- * anything. One thread at a time.
+ * Backups and offline access to a server's data. {@link Backup} writes and reads the cluster's entire state, and {@link
+ * BackupRestore} creates a data directory from it. {@link OfflineServerData} reads journals and snapshots without
+ * modifying them. Not thread-safe.
  */
 @NullMarked
 package io.latchkey.server.backup;

@@ -42,41 +42,41 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Shows connections to a port from the moment they are accepted. An HTTP server of Vert.x tells of a connection only
- * when something has come over it, and by TLS when keys are agreed on: whoever says nothing would take no place in a
- * limit. So this stands before Vert.x's own transport, and looks at what its listening sockets accept.
+ * Exposes a port's connections from the moment they are accepted. A Vert.x HTTP server reports a connection only after
+ * it has received data or completed the TLS handshake, so silent connections would escape every limit. This class
+ * therefore wraps Vert.x's transport and intercepts its listening sockets.
  */
 public final class AcceptedConnections {
     private static final Logger log = LoggerFactory.getLogger(AcceptedConnections.class);
 
     private final Map<Integer, Door> doors = new ConcurrentHashMap<>();
     private final FileDescriptorBudget descriptors = FileDescriptorBudget.ofProcess();
-    // one of each for all, since there may be very many connections
+    // Shared by all connections, because there may be very many.
     private final ChannelFutureListener onClose = closed -> descriptors.closed();
     private final RecvByteBufAllocator receiving = new AdaptiveRecvByteBufAllocator();
     private final RateLimitedLogger refusals = new RateLimitedLogger(log, System::nanoTime);
 
     /**
-     * What a port lets in.
+     * The admission policy of a port.
      *
      * @param first see {@link FileDescriptorBudget#hasRoom}
-     * @param onFull called when a connection is refused for want of file descriptors
+     * @param onFull called when a connection is rejected for lack of file descriptors
      */
     private record Door(boolean first, Predicate<Channel> mayStay, Runnable onFull) {}
 
     private AcceptedConnections() {}
 
     /**
-     * Vert.x with which {@link #of} finds the connections.
+     * Creates a Vert.x instance that supports {@link #of}.
      *
-     * @param wanted the first of them that works here serves the event loops; Java's selectors if none does
+     * @param wanted the transports in order of preference; Java's selectors are the fallback
      */
     public static Vertx vertx(VertxOptions options, List<Transport> wanted) {
         for (Transport transport : wanted) {
             if (transport.available()) {
                 try {
                     return vertx(options, transport);
-                } catch (IllegalStateException e) { // as where a process may lock little memory
+                } catch (IllegalStateException e) { // For example, the limit on locked memory is too low.
                     log.warn(
                             "the {} transport is not usable here; falling back to the default transport",
                             transport.name(),
@@ -94,7 +94,7 @@ public final class AcceptedConnections {
                 .build();
     }
 
-    /** Null if that Vert.x was made in another way than by {@link #vertx}. */
+    /** Returns null unless the instance was created by {@link #vertx}. */
     public static @Nullable AcceptedConnections of(Vertx vertx) {
         Object transport = ((VertxInternal) vertx).transport();
         return Proxy.isProxyClass(transport.getClass()) && Proxy.getInvocationHandler(transport) instanceof Watch watch
@@ -103,25 +103,24 @@ public final class AcceptedConnections {
     }
 
     /**
-     * From now on, decides about each new connection to a port of this Vert.x, and refuses those for which the process
-     * has no file descriptors to spare.
+     * Filters new connections to a port, and rejects those for which the process has no spare file descriptors.
      *
-     * @param door says whether it may stay; called on the one thread that accepts
+     * @param door tests whether to keep a connection; called on the single acceptor thread
      */
     public void guard(int port, Predicate<Channel> door) {
         doors.put(port, new Door(true, door, () -> {}));
     }
 
     /**
-     * The same for a port whose clients come in crowds, and have to leave some file descriptors to the other ports.
+     * Guards a high-volume port, which must leave some file descriptors for the other ports.
      *
-     * @param onFull called when one is refused, on the one thread that accepts
+     * @param onFull called on the single acceptor thread when a connection is rejected
      */
     public void guardCrowd(int port, Runnable onFull) {
         doors.put(port, new Door(false, accepted -> true, onFull));
     }
 
-    /** Those of this process, for all guarded ports. */
+    /** Returns the process's file descriptor budget, shared by all guarded ports. */
     public FileDescriptorBudget descriptors() {
         return descriptors;
     }
@@ -172,7 +171,10 @@ public final class AcceptedConnections {
         }
     }
 
-    /** Gives the event loops, hands every other call on, and comes along when a listening socket is made. */
+    /**
+     * A transport proxy that supplies the event loops, intercepts the creation of listening sockets, and delegates all
+     * other calls.
+     */
     private record Watch(
             io.vertx.core.spi.transport.Transport target, IoHandlerFactory loops, AcceptedConnections connections)
             implements InvocationHandler {
@@ -181,7 +183,8 @@ public final class AcceptedConnections {
             if (method.getReturnType() == IoHandlerFactory.class) {
                 return loops;
             } else if (method.getReturnType() == EventLoopGroup.class) {
-                return InvocationHandler.invokeDefault(proxy, method, arguments); // which asks for them
+                return InvocationHandler.invokeDefault(
+                        proxy, method, arguments); // The default method calls back for the event loops.
             }
             try {
                 Object result = method.invoke(target, arguments);
@@ -205,7 +208,7 @@ public final class AcceptedConnections {
         @Override
         public void channelRead(ChannelHandlerContext listener, Object accepted) {
             if (accepted instanceof Channel channel && !connections.mayStay(listener.channel(), channel)) {
-                channel.unsafe().closeForcibly(); // no loop has it yet
+                channel.unsafe().closeForcibly(); // The channel is not registered with an event loop yet.
             } else {
                 listener.fireChannelRead(accepted);
             }
@@ -213,17 +216,17 @@ public final class AcceptedConnections {
     }
 
     /**
-     * Keeps the timeouts of an event loop that uses io_uring. Netty asks Linux for one before each wait, and it is gone
-     * with the first thing that happens: two of five requests of a busy loop. Here it stays until its time has come,
-     * and ends whichever wait there is then.
+     * Reuses the timeouts of an io_uring event loop. Netty submits a timeout before each wait and cancels it on the
+     * first event, which accounts for two of every five submissions on a busy loop. Here a timeout stays armed until it
+     * fires, and ends whichever wait is then in progress.
      */
     static final class KeptTimeouts implements IoHandler {
-        /** More than a loop needs whose timers come in any usual order; above it, Netty's own are used. */
+        /** More than an event loop needs for any usual timer order. Beyond it, Netty's own timeouts are used. */
         static final int KEPT_MAX = 16;
 
         /**
-         * For how many requests Linux notes the end in one place, 16 bytes for each; it takes longer for more. A loop
-         * sends an event to all watchers of a znode before it looks there.
+         * The size of the completion queue, at 16 bytes per entry. Overflowing it is slow, and an event loop sends an
+         * event to all watchers of a znode before it reaps completions.
          */
         private static final int ENDS_MAX = 1 << 13;
 
@@ -238,7 +241,7 @@ public final class AcceptedConnections {
             this.ring = ring;
         }
 
-        /** For event loops that use io_uring. */
+        /** Returns the handler factory for io_uring event loops. */
         static IoHandlerFactory loops() {
             return of(IoUringIoHandler.newFactory(new IoUringIoHandlerConfig().setCqSize(ENDS_MAX)));
         }
@@ -272,7 +275,7 @@ public final class AcceptedConnections {
             return ring.run(loop.canBlock() && endsInTime(loop) ? unlimited(loop) : loop);
         }
 
-        /** Whether a timeout that is kept ends the next wait early enough. */
+        /** Returns whether an armed timeout ends the next wait early enough. */
         private boolean endsInTime(IoHandlerContext loop) {
             return loop.deadlineNanos() != NONE && registration != null && timeouts.reach(registration, loop);
         }
@@ -286,7 +289,7 @@ public final class AcceptedConnections {
             return known;
         }
 
-        /** Netty waits for all that Linux has been asked for. */
+        /** Netty waits for all submitted operations to complete. */
         @Override
         public void prepareToDestroy() {
             if (registration != null) {
@@ -316,7 +319,7 @@ public final class AcceptedConnections {
             return ring.isCompatible(handleType);
         }
 
-        /** A loop whose next wait needs no timeout of its own. */
+        /** A context whose next wait needs no timeout of its own. */
         private record Unlimited(IoHandlerContext loop) implements IoHandlerContext {
             @Override
             public boolean canBlock() {
@@ -347,14 +350,14 @@ public final class AcceptedConnections {
         private record Timeout(long deadline, long id) {}
 
         private static final class Timeouts implements IoUringIoHandle {
-            /** As linux/io_uring.h has them. */
+            /** Opcodes from linux/io_uring.h. */
             private static final byte TIMEOUT = 11;
 
             private static final byte TIMEOUT_REMOVE = 12;
 
             private static final long NANOS = 1_000_000_000;
 
-            /** The earliest is the last: none is begun before whose end another one ends. */
+            /** The earliest timeout is last, because a new one is armed only if it fires before all others. */
             private final ArrayDeque<Timeout> running = new ArrayDeque<>();
 
             private final ByteBuffer time =
@@ -369,8 +372,9 @@ public final class AcceptedConnections {
                 if (running.size() == KEPT_MAX) {
                     return false;
                 }
-                long delay = loop.delayNanos(System.nanoTime()); // by Netty's clock
-                time.putLong(0, delay / NANOS).putLong(Long.BYTES, delay % NANOS); // read when the wait begins
+                long delay = loop.delayNanos(System.nanoTime()); // Measured on Netty's clock.
+                time.putLong(0, delay / NANOS)
+                        .putLong(Long.BYTES, delay % NANOS); // The kernel reads this when the wait begins.
                 running.add(new Timeout(deadline, ring.submit(operation(TIMEOUT, Buffer.memoryAddress(time), 1))));
                 return true;
             }
@@ -393,7 +397,7 @@ public final class AcceptedConnections {
 
             @Override
             public void close() {
-                // all have been cancelled
+                // All timeouts have been cancelled.
             }
         }
     }

@@ -11,23 +11,23 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a person should look at, for as long as it lasts. The log tells of it once, and whoever asks the server later
- * finds it here. Any thread.
+ * The alerts that currently need an operator. Each is logged once and stays available here for as long as it lasts.
+ * Thread-safe.
  */
 public final class ActiveAlerts {
-    /** A trouble that comes again and again lasts so long after the last time. */
+    /** How long a recurring alert stays active after its last occurrence. */
     private static final long LATELY_NANOS = TimeUnit.MINUTES.toNanos(5);
 
-    /** The audit file can't be written. */
+    /** The audit file is not writable. */
     public static final String AUDIT_FILE = "audit";
 
-    /** It is not sure to go on where it ended, once the audit file was moved away. */
+    /** The audit position may be lost once the audit file is rotated. */
     public static final String AUDIT_POSITION = "audit position";
 
-    /** The collector that gets the audit trail by syslog can't be reached. */
+    /** The syslog collector is unreachable. */
     public static final String AUDIT_SYSLOG = "audit syslog";
 
-    /** Damaged data was set aside. */
+    /** Corrupt data was quarantined. */
     public static final String DAMAGED = "damaged";
 
     private final LongSupplier nanoClock;
@@ -41,44 +41,44 @@ public final class ActiveAlerts {
         this(System::nanoTime);
     }
 
-    /** @param nanoClock as {@link System#nanoTime} */
+    /** @param nanoClock a clock like {@link System#nanoTime} */
     ActiveAlerts(LongSupplier nanoClock) {
         this.nanoClock = nanoClock;
     }
 
     /**
-     * Something is wrong until {@link #over}.
+     * Raises an alert that stays active until {@link #over}.
      *
-     * @param kind one of few, never anything that a client chooses
-     * @param what a sentence for people, without a full stop
-     * @return whether that is news
+     * @param kind one of a few constants, never client-controlled
+     * @param what a human-readable sentence without a final period
+     * @return whether the alert is new
      */
     public boolean lasts(String kind, String what) {
         Trouble before = troubles.put(kind, new Trouble(what, null));
         return before == null || !before.what().equals(what);
     }
 
-    /** Something has gone wrong, and may go wrong again. */
+    /** Raises a transient alert for an error that may recur. */
     public void happens(String kind, String what) {
         troubles.put(kind, new Trouble(what, nanoClock.getAsLong()));
     }
 
-    /** @return whether something was wrong */
+    /** @return whether the alert was active */
     public boolean over(String kind) {
         return troubles.remove(kind) != null;
     }
 
-    /** Asks somebody else too, who knows by itself what is wrong now. On the thread that asks for all. */
+    /** Adds a source of alerts, which is queried on the thread that lists them. */
     public void from(Supplier<List<String>> source) {
         sources.add(source);
     }
 
-    /** Whether something of that kind is wrong now. */
+    /** Returns whether an alert of this kind is active. */
     public boolean has(String kind) {
         return troubles.containsKey(kind);
     }
 
-    /** All that is wrong now. */
+    /** Returns all active alerts. */
     public List<String> now() {
         long nanos = nanoClock.getAsLong();
         troubles.values()

@@ -8,14 +8,14 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps some of the process's file descriptors for what a server can't do without: journal, snapshots, other servers.
- * Clients that find no place here go to another server; a journal has no other place. Any thread.
+ * Reserves file descriptors for the journal, snapshots and peer links. A rejected client can use another server, but
+ * the journal has no alternative. Thread-safe.
  */
 public final class FileDescriptorBudget {
     private static final int KEPT_PARTS = 16;
     private static final long KEPT_MIN = 64;
     private static final long KEPT_MAX = 1_024;
-    /** With fewer than this for each kept one, the machine is too small for any rule. */
+    /** Caps the reserve at the descriptor limit divided by this, for hosts with a very low limit. */
     private static final int KEPT_PARTS_MIN = 4;
 
     private final long max;
@@ -25,8 +25,8 @@ public final class FileDescriptorBudget {
     private volatile long others;
 
     /**
-     * @param max how many the process may have; 0 if that is not known: then nothing is refused
-     * @param open counts those that are open now; less than 0 if they can't be counted
+     * @param max the process limit, or 0 if unknown, in which case nothing is rejected
+     * @param open counts the open descriptors, returning a negative number if it cannot
      */
     FileDescriptorBudget(long max, LongSupplier open) {
         this.max = max;
@@ -40,13 +40,13 @@ public final class FileDescriptorBudget {
                 : new FileDescriptorBudget(0, () -> 0);
     }
 
-    /** Linux knows the number from 6.2 on. Java looks at each one, which takes long if there are many. */
+    /** Linux 6.2 and later report the count directly. Java enumerates the descriptors, which is slow for many. */
     private static long count(UnixOperatingSystemMXBean process) {
         long known = new File("/proc/self/fd").length();
         return known > 0 ? known : process.getOpenFileDescriptorCount();
     }
 
-    /** Counts what else is open than connections. Blocks for a moment. */
+    /** Counts the open descriptors other than connections. Blocks briefly. */
     public void measure() {
         int counted = connections.get();
         long all = open.getAsLong();
@@ -56,10 +56,10 @@ public final class FileDescriptorBudget {
     }
 
     /**
-     * Whether one more connection may come in.
+     * Returns whether another connection may be accepted.
      *
-     * @param first whether it is of those that come first: half of what is kept is for them too, so that a server can
-     *              be asked what is wrong when it is full of clients
+     * @param first whether it is a priority connection, which may use half of the reserve so that a full server can
+     *     still be diagnosed
      */
     public boolean hasRoom(boolean first) {
         return max == 0 || inUse() < max - (first ? kept / 2 : kept);
@@ -69,7 +69,7 @@ public final class FileDescriptorBudget {
         return connections.get() + others;
     }
 
-    /** A connection has come in; {@link #closed} has to follow. */
+    /** Counts an accepted connection. Must be paired with {@link #closed}. */
     void opened() {
         connections.incrementAndGet();
     }
@@ -78,7 +78,7 @@ public final class FileDescriptorBudget {
         connections.decrementAndGet();
     }
 
-    /** What a person should do about it; null if there are enough. */
+    /** Returns an alert, or null if there are enough descriptors. */
     public @Nullable String attention() {
         return hasRoom(false)
                 ? null

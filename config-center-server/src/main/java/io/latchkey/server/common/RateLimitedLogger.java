@@ -9,21 +9,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Logs warnings about problems that may happen a thousand times a second, with the number of those that were left out.
- * Of each kind, the same text comes again after ten seconds, and then ever more rarely. Not thread-safe.
+ * Logs warnings that may occur a thousand times per second, with a count of those suppressed. Per kind, the same
+ * message is repeated after ten seconds and then with increasing intervals. Not thread-safe.
  */
 public final class RateLimitedLogger {
     static final long QUIET_NANOS = TimeUnit.SECONDS.toNanos(10);
     private static final int GROWTH = 6;
     private static final long QUIET_NANOS_MAX = TimeUnit.HOURS.toNanos(1);
-    /** A problem that was not seen for so long is a new one. */
+    /** A problem that recurs after this long is treated as new. */
     static final long OVER_NANOS = TimeUnit.MINUTES.toNanos(10);
 
     private final Logger log;
     private final LongSupplier nanoClock;
     private final Map<String, Silence> silences = new HashMap<>();
 
-    /** Logs in the name of a class. */
+    /** Uses the logger of the given class. */
     public RateLimitedLogger(Class<?> of) {
         this(LoggerFactory.getLogger(of), System::nanoTime);
     }
@@ -33,13 +33,15 @@ public final class RateLimitedLogger {
         this.nanoClock = nanoClock;
     }
 
-    /** @param kind one of few, never anything that a peer chooses */
+    /** @param kind one of a few constants, never peer-controlled */
     public void warn(String kind, String message) {
         long now = nanoClock.getAsLong();
         warn(silences.computeIfAbsent(kind, k -> new Silence(now - QUIET_NANOS)), now, message);
     }
 
-    /** The same for what is usual for a moment, as when servers start together: told if it still happens after that. */
+    /**
+     * Warns only if the problem persists, for conditions that are briefly normal, such as while servers start together.
+     */
     public void warnIfItLasts(String kind, String message) {
         long now = nanoClock.getAsLong();
         warn(silences.computeIfAbsent(kind, k -> new Silence(now)), now, message);
@@ -64,7 +66,7 @@ public final class RateLimitedLogger {
         log.warn("{}{}", message, more);
     }
 
-    /** The problem is solved, so the next warning of this kind is logged at once. */
+    /** Marks the problem as resolved, so that the next warning of this kind is logged immediately. */
     public void forget(String kind) {
         silences.remove(kind);
     }

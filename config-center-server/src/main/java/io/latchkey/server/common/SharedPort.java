@@ -3,37 +3,37 @@ package io.latchkey.server.common;
 import io.vertx.core.Vertx;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** A port on which several event loops of one server listen together. Any thread. */
+/** A port shared by several event loops of one server. Thread-safe. */
 public final class SharedPort {
     private static final String PORTS = "latchkey.shared.ports";
-    /** Numbers below this tell Vert.x to choose a free port. Other listeners use the numbers from -1 on. */
+    /** Numbers below this make Vert.x choose a free port. Other listeners count down from -1. */
     private static final int ANY_PORT = -10_000;
 
     private final int wanted;
     private final AtomicInteger actual = new AtomicInteger();
 
-    /** @param port 0 for any that is free */
+    /** @param port the port, or 0 for any free port */
     public SharedPort(Vertx vertx, int port) {
         this.wanted = port == 0 ? anyPort(vertx) : port;
     }
 
-    /** To Vert.x, a negative port means any free port, and loops that give the same number share it. */
+    /** Vert.x treats a negative port as any free port, shared by the event loops that pass the same number. */
     private static int anyPort(Vertx vertx) {
         Integer count = vertx.sharedData().<String, Integer>getLocalMap(PORTS).merge(PORTS, 1, Integer::sum);
         return ANY_PORT - (count == null ? 1 : count);
     }
 
-    /** What Vert.x has to be given to listen there. */
+    /** Returns the port number to pass to Vert.x. */
     public int wanted() {
         return wanted;
     }
 
-    /** A loop listens, at this port. */
+    /** Records the port that an event loop has bound. */
     public void opened(int port) {
         actual.set(port);
     }
 
-    /** The real one; 0 as long as nobody listens. */
+    /** Returns the bound port, or 0 if nothing is listening yet. */
     public int actual() {
         return actual.get();
     }

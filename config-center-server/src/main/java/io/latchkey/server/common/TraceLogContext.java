@@ -4,21 +4,21 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.MDC;
 
 /**
- * The trace of the request for which a thread works now. Every line that it logs meanwhile bears the trace's id. Since
- * a thread serves many requests in turns, who continues one later has to take its trace along.
+ * The trace of the request that a thread is working on. Every line logged during that work carries the trace ID. A
+ * thread interleaves many requests, so each continuation must restore its trace.
  *
- * @param id 32 hexadecimal digits; null if the client has named none
+ * @param id 32 hexadecimal digits, or null if the client sent none
  */
 public record TraceLogContext(@Nullable String id) {
-    /** What log lines call it, as OpenTelemetry does. */
+    /** The field name in log lines, as in OpenTelemetry. */
     public static final String KEY = "trace_id";
 
-    /** That of the work which this thread does now. */
+    /** Returns the current thread's trace. */
     public static TraceLogContext current() {
         return new TraceLogContext(MDC.get(KEY));
     }
 
-    /** Does something for the request. */
+    /** Runs the work with this trace as the current one. */
     public void during(Runnable work) {
         String before = MDC.get(KEY);
         if (id == null || id.equals(before)) {

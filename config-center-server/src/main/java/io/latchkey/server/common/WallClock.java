@@ -1,13 +1,10 @@
 package io.latchkey.server.common;
 
-/**
- * The time of day. People can set it, so it may jump. It is only for times that people see, and for dates that they
- * have chosen.
- */
+/** The wall clock, which can jump. Use it only for displayed times and user-specified dates. */
 public final class WallClock {
     private WallClock() {}
 
-    /** In ms since 1970. */
+    /** Returns the time in epoch milliseconds. */
     public static long nowMs() {
         return System.currentTimeMillis();
     }

@@ -1,6 +1,5 @@
 /**
- * What clients' views, links between servers and HTTP share, since all of them live on event loops. This package knows
- * none of them.
+ * Event loop infrastructure shared by the client views, the peer links and HTTP. This package depends on none of them.
  */
 @NullMarked
 package io.latchkey.server.common;

@@ -44,7 +44,7 @@ final class BoundedPattern {
         try {
             return Pattern.compile(source);
         } catch (PatternSyntaxException e) {
-            return fallback; // still checked whenever it reads a character
+            return fallback; // The budget is still checked whenever a character is read.
         }
     }
 
@@ -124,7 +124,7 @@ final class BoundedPattern {
                 } else if (c == '[') {
                     hasLinearForm &= classDepth++ == 0;
                     end += source.startsWith("^", end) ? 1 : 0;
-                    end += source.startsWith("]", end) ? 1 : 0; // a literal in this position
+                    end += source.startsWith("]", end) ? 1 : 0; // A literal in this position.
                 } else if (classDepth > 0) {
                     classDepth -= c == ']' ? 1 : 0;
                     hasLinearForm &= !source.startsWith("&&", at);

@@ -7,9 +7,9 @@ import io.latchkey.zab.tree.Submission.Note;
 import io.latchkey.zab.tree.WriteRule.Context;
 import org.jspecify.annotations.Nullable;
 
-/** Who makes a change and why, as its history tells it. */
+/** Determines the author and comment that the history records for a change. */
 public final class ChangeAttribution {
-    /** Longer names and comments are cut to these numbers of characters. */
+    /** Longer names and comments are truncated to these lengths, in characters. */
     public static final int AUTHOR_MAX = 200;
 
     public static final int COMMENT_MAX = 2_000;
@@ -19,9 +19,9 @@ public final class ChangeAttribution {
     private ChangeAttribution() {}
 
     /**
-     * The name that the author gave; otherwise who has signed in; otherwise the session.
+     * Returns the declared author, or else the authenticated identity, or else the session.
      *
-     * @param endedOwner the session whose end makes the change, 0 if it is no such change
+     * @param endedOwner the session whose end causes the change, or 0
      */
     public static String author(Context context, long endedOwner) {
         Note note = context.note();
@@ -36,7 +36,7 @@ public final class ChangeAttribution {
         return session == 0 ? "server" : "session 0x" + Long.toHexString(session);
     }
 
-    /** Who has signed in. If nobody has, the name by which the client wants to be known to ACLs. */
+    /** Returns the authenticated identity or, if there is none, the name that the client claims for ACLs. */
     private static @Nullable String provedName(Caller caller) {
         String claimed = null;
         for (Id id : caller.ids()) {
@@ -52,13 +52,13 @@ public final class ChangeAttribution {
         return claimed;
     }
 
-    /** Empty if the author gave none. */
+    /** Returns the comment, or an empty string. */
     public static String comment(Context context) {
         Note note = context.note();
         return note == null ? "" : fit(note.comment(), COMMENT_MAX);
     }
 
-    /** At most {@code max} characters of what people wrote. Surrogates without their other half are replaced. */
+    /** Truncates user input to {@code max} characters and replaces unpaired surrogates. */
     private static String fit(String text, int max) {
         boolean cutsPair = text.length() > max && Character.isSurrogatePair(text.charAt(max - 1), text.charAt(max));
         return text.substring(0, cutsPair ? max - 1 : Math.min(max, text.length()))

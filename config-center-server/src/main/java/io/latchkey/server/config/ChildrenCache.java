@@ -7,12 +7,11 @@ import io.latchkey.zab.tree.ZNode;
 import java.util.function.Function;
 
 /**
- * Keeps results that were computed from the children of a znode, which may take long. A znode object never changes, so
- * a result stays right and is computed only once. Any thread may use it; if several want the same result at once, one
- * of them computes it and the others wait.
+ * Caches expensive results computed from a znode's children. Znodes are immutable, so each result stays valid and is
+ * computed once. Thread-safe; concurrent callers wait for a single computation.
  */
 final class ChildrenCache<T> {
-    /** Entries of all results together. */
+    /** The maximum total number of entries in all results. */
     private static final int ENTRIES_MAX =
             (int) Math.min(1_000_000, MemoryBudget.ofProcess().heapBytes() / 2_048);
 
@@ -28,7 +27,7 @@ final class ChildrenCache<T> {
         this.work = work;
     }
 
-    /** The result for that znode; callers must not write to it. */
+    /** Returns the result for the znode. Callers must not modify it. */
     T[] of(ZNode node) {
         return found.get(node, work);
     }

@@ -24,12 +24,12 @@ import org.jspecify.annotations.Nullable;
  * before it forwards the request, and records that in the {@link RequestMetadata}.
  */
 public final class ClientWriteValidator {
-    /** What the leader puts behind the name, as far as the format of a key can depend on it. */
+    /** Stands in for the sequence number that the leader appends, which can affect a key's format. */
     private static final String ANY_NUMBER = "0000000000";
 
     private ClientWriteValidator() {}
 
-    /** Whether this request has values to look at. */
+    /** Returns whether the request contains values to validate. */
     public static boolean concerns(DataTree tree, Request request) {
         if (request instanceof Request.Multi multi) {
             return multi.ops().stream().anyMatch(op -> concerns(tree, op));
@@ -82,14 +82,14 @@ public final class ClientWriteValidator {
         }
         ZNode node = tree.node(key.path());
         if (node != null && Arrays.equals(node.data(), value)) {
-            return null; // stored already: it keeps nobody from changing others beside it
+            return null; // Already stored, so it must not block changes to other keys.
         }
         ValidationIssue finding = ValidatedWrite.finding(
                 settings.computeIfAbsent(key.namespace(), name -> FormatSettings.of(tree, name)),
                 key.key(),
                 value,
                 schemas);
-        // the parser's own words may name parts of the value, and this goes into the log
+        // The parser's message may quote the value, and this text is logged.
         return finding == null
                 ? null
                 : key.namespace() + "/" + key.key() + " does not match its declared format "
@@ -115,9 +115,9 @@ public final class ClientWriteValidator {
     }
 
     /**
-     * Refuses values of ZooKeeper's clients that no server has looked at, where the namespace wants that. This thread
-     * can't look itself: a document of 1 MB can keep a parser busy for seconds, and it decides for the whole cluster.
-     * So only clients of servers that lag, or are of an earlier release, are refused here.
+     * Rejects unvalidated values from ZooKeeper clients in namespaces that require validation. The leader cannot
+     * validate them itself, because a 1 MB document can occupy a parser for seconds and this thread orders writes for
+     * the whole cluster. Only clients of servers that lag or run an earlier release are rejected here.
      */
     public static final class UncheckedValueRule implements WriteRule {
         private final RateLimitedLogger log = new RateLimitedLogger(UncheckedValueRule.class);

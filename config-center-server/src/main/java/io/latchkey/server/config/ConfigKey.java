@@ -5,19 +5,19 @@ import io.latchkey.protocol.ZPath;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A key of a namespace, and where its value and its revisions live.
+ * A key in a namespace, and the paths of its value and revisions.
  *
- * @param key one or more levels, as in {@code db/url}
+ * @param key one or more levels, such as {@code db/url}
  */
 public record ConfigKey(String namespace, String key) {
-    /** The node whose children are the namespaces. */
+    /** The parent znode of all namespaces. */
     public static final String ROOT = "/config";
 
     public static final String HISTORY = HistoryKeyEncoder.ROOT;
 
     private static final String BELOW_ROOT = ROOT + "/";
 
-    /** The key whose value is at this path; null for the root, a namespace, and what lies elsewhere. */
+    /** Returns the key whose value is at the path, or null for the root, a namespace or an unrelated path. */
     public static @Nullable ConfigKey at(String path) {
         if (!path.startsWith(BELOW_ROOT)) {
             return null;
@@ -26,7 +26,7 @@ public record ConfigKey(String namespace, String key) {
         return slash < 0 ? null : new ConfigKey(path.substring(BELOW_ROOT.length(), slash), path.substring(slash + 1));
     }
 
-    /** The namespace whose own node is at this path, empty for that above them; null for all other paths. */
+    /** Returns the namespace whose znode is at the path, an empty string for the root, or null for any other path. */
     public static @Nullable String namespaceAt(String path) {
         if (path.equals(ROOT)) {
             return "";
@@ -36,13 +36,13 @@ public record ConfigKey(String namespace, String key) {
                 : null;
     }
 
-    /** Why this can't be a namespace, for people; null if it can. */
+    /** Returns why the namespace name is invalid, or null if it is valid. */
     public static @Nullable String namespaceProblem(String namespace) {
         String problem = ZPath.nameProblem(namespace);
         return problem != null ? problem : ZPath.problem(namespacePath(namespace));
     }
 
-    /** Why this can't be a key, for people; null if it can. */
+    /** Returns why this key is invalid, or null if it is valid. */
     public @Nullable String problem() {
         String problem = namespaceProblem(namespace);
         return problem != null ? problem : ZPath.problem(path());
@@ -52,7 +52,7 @@ public record ConfigKey(String namespace, String key) {
         return BELOW_ROOT + namespace;
     }
 
-    /** Where the value is. */
+    /** Returns the path of the value. */
     public String path() {
         return BELOW_ROOT + namespace + "/" + key;
     }
@@ -61,12 +61,14 @@ public record ConfigKey(String namespace, String key) {
         return HISTORY + "/" + namespace;
     }
 
-    /** The node that has the newest revision as its data. Its children are the revisions, named by their version. */
+    /**
+     * Returns the path of the znode that holds the latest revision. Its children are the revisions, named by version.
+     */
     public String historyPath() {
         return historyPath(namespace) + "/" + HistoryKeyEncoder.of(key);
     }
 
-    /** Where the revision of a version is. */
+    /** Returns the path of a version's revision. */
     public String revisionPath(int version) {
         return historyPath() + "/" + version;
     }

@@ -17,19 +17,19 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The configuration center as one tree holds it. Only reads, so any thread may use it. */
+/** A read-only view of the configuration in one tree. Thread-safe. */
 public record ConfigTree(DataTree tree) {
-    /** Everybody reads; nobody but the server writes. */
+    /** World-readable, and writable only by the server. */
     static final List<Acl> WORLD_READS = List.of(new Acl(Acl.READ, Id.ANYONE));
 
     /**
      * A key that has a value.
      *
-     * @param newest the revision that set it
+     * @param newest the revision that set the value
      */
     public record Entry(ConfigKey key, byte[] value, Revision newest) {}
 
-    /** Names, sorted. */
+    /** Returns the sorted namespace names. */
     public List<String> namespaces() {
         ZNode root = tree.node(ConfigKey.ROOT);
         return root == null ? List.of() : root.childNames().stream().sorted().toList();
@@ -43,7 +43,7 @@ public record ConfigTree(DataTree tree) {
         return tree.node(ConfigKey.namespacePath(namespace));
     }
 
-    /** Null if there is no such key: no node, or a folder. */
+    /** Returns null if the znode does not exist or is a folder. */
     public @Nullable Entry get(ConfigKey key) {
         ZNode node = tree.node(key.path());
         if (node == null || node.data() == null) {
@@ -53,7 +53,7 @@ public record ConfigTree(DataTree tree) {
         return new Entry(key, node.data(), newest == null || !newest.hasValue() ? unrecorded(node) : newest);
     }
 
-    /** @throws ConfigWriteException if there is none of that name */
+    /** @throws ConfigWriteException if the namespace does not exist */
     public void requireNamespace(String namespace) {
         if (!hasNamespace(namespace)) {
             throw new ConfigWriteException(
@@ -63,12 +63,12 @@ public record ConfigTree(DataTree tree) {
         }
     }
 
-    /** Makes a node that everybody may read, and that the server alone writes. */
+    /** Returns a request that creates a world-readable znode that only the server may write. */
     public static Request ownNode(String path, byte @Nullable [] data) {
         return new Request.Create(path, data, WORLD_READS, CreateMode.PERSISTENT);
     }
 
-    /** Makes those of these folders that are not there, as {@link #ownNode} does. */
+    /** Returns requests that create the missing folders, like {@link #ownNode}. */
     public List<Request> ownFolders(String... paths) {
         return Arrays.stream(paths)
                 .filter(path -> tree.node(path) == null)
@@ -76,7 +76,7 @@ public record ConfigTree(DataTree tree) {
                 .toList();
     }
 
-    /** Who may read the key by the ACL of its node, or of the nearest one above if there is none. */
+    /** Returns the key's readers according to the ACL of its znode, or of the nearest existing ancestor. */
     public List<Acl> readers(ConfigKey key) {
         String path = key.path();
         ZNode node = tree.node(path);
@@ -87,7 +87,7 @@ public record ConfigTree(DataTree tree) {
         return readers(node.acl());
     }
 
-    /** The ACL of revisions: who may read a value may read its revisions, and only the server writes them. */
+    /** Returns the ACL for revisions: readable by the value's readers and writable only by the server. */
     static List<Acl> readers(List<Acl> ofValue) {
         return ofValue.stream()
                 .filter(entry -> (entry.perms() & Acl.READ) != 0)
@@ -95,50 +95,50 @@ public record ConfigTree(DataTree tree) {
                 .toList();
     }
 
-    /** Whether there is such a key. */
+    /** Returns whether the key exists. */
     public boolean has(ConfigKey key) {
         ZNode node = tree.node(key.path());
         return node != null && node.data() != null;
     }
 
-    /**
-     * For a value that has no revision, because it comes from a server that kept none: the revision is made from what
-     * the znode tells.
-     */
+    /** Synthesizes a revision from the znode's metadata, for a value written by a server that kept no history. */
     static Revision unrecorded(ZNode node) {
         Stat stat = node.stat();
         return new Revision(0, Revision.Kind.PUT, "", "", stat.mtime(), stat.mzxid(), 0);
     }
 
-    /** The newest revision, which may be a deletion; null if there never was one. */
+    /** Returns the latest revision, which may be a deletion, or null if there has been none. */
     public @Nullable Revision newest(ConfigKey key) {
         ZNode history = tree.node(key.historyPath());
         return history == null || history.data() == null ? null : Revision.decode(history.data());
     }
 
-    /** The version of the newest revision, 0 if there never was one. */
+    /** Returns the version of the latest revision, or 0 if there has been none. */
     public int version(ConfigKey key) {
         ZNode history = tree.node(key.historyPath());
         return history == null ? 0 : HistoryUpdate.versionOf(history);
     }
 
-    /** The version of the value that is live; 0 if there is none, or none that was recorded. */
+    /** Returns the version of the live value, or 0 if there is none or it was not recorded. */
     public int liveVersion(ConfigKey key) {
         Entry live = get(key);
         return live == null ? 0 : live.newest().version();
     }
 
-    /** How often a node below {@code /latchkey} was set, as its version for people: 0 if there is none. */
+    /**
+     * Returns how many times a znode under {@code /latchkey} was written, which is its user-visible version, or 0 if it
+     * does not exist.
+     */
     public int changes(String path) {
         ZNode node = tree.node(path);
         return node == null ? 0 : node.stat().version() + 1;
     }
 
     /**
-     * Refuses a change of something that somebody else has changed since its author looked at it.
+     * Rejects a change to a znode that was modified since its author read it.
      *
-     * @param seen what {@link #changes} was then; less than 0 if he does not say it
-     * @param what is changed, for people
+     * @param seen the value of {@link #changes} at that time, or a negative number for any
+     * @param what a description of the znode, for the error message
      */
     public void requireSeen(String path, int seen, String what) {
         int now = changes(path);
@@ -150,7 +150,7 @@ public record ConfigTree(DataTree tree) {
         }
     }
 
-    /** The revisions that are kept, the newest first; empty if there never was one. */
+    /** Returns the retained revisions, newest first. */
     public List<Revision> history(ConfigKey key) {
         ZNode history = tree.node(key.historyPath());
         if (history == null) {
@@ -168,8 +168,8 @@ public record ConfigTree(DataTree tree) {
     }
 
     /**
-     * The keys that are deleted and still have a history, the one that was deleted last first. Those whose history does
-     * not tell their name, since it is too long, are left out.
+     * Returns the deleted keys that still have a history, most recently deleted first. Omits keys whose names are too
+     * long to be recovered from the history.
      */
     public List<KeyChange> deleted(String namespace) {
         ZNode histories = tree.node(ConfigKey.historyPath(namespace));
@@ -195,27 +195,24 @@ public record ConfigTree(DataTree tree) {
         return Collections.unmodifiableList(deleted);
     }
 
-    /** The oldest version that is kept; above {@link #version} if there is none. */
+    /** Returns the oldest retained version, which exceeds {@link #version} if there is none. */
     public int oldestVersion(ConfigKey key) {
         ZNode history = tree.node(key.historyPath());
         return history == null ? 1 : HistoryUpdate.oldest(HistoryUpdate.versionOf(history), history.childCount());
     }
 
-    /**
-     * Up to this zxid, keys may have been deleted that the history of the namespace no longer tells of; 0 if it tells
-     * of all.
-     */
+    /** Returns the zxid up to which deletions may be missing from the namespace's history, or 0 if it is complete. */
     public long forgottenUpTo(String namespace) {
         return KeyChangeIndex.forgottenUpTo(this, namespace);
     }
 
-    /** One revision without its value; null if it never existed or is no longer kept. */
+    /** Returns a revision without its value, or null if it never existed or is no longer retained. */
     public @Nullable Revision revisionAlone(ConfigKey key, int version) {
         ZNode node = tree.node(key.revisionPath(version));
         return node == null || node.data() == null ? null : Revision.decode(node.data());
     }
 
-    /** One revision with the value that it set; null if it never existed or is no longer kept. */
+    /** Returns a revision with its value, or null if it never existed or is no longer retained. */
     public @Nullable KeyChange revision(ConfigKey key, int version) {
         ZNode node = tree.node(key.revisionPath(version));
         if (node == null || node.data() == null) {
@@ -225,7 +222,7 @@ public record ConfigTree(DataTree tree) {
         return new KeyChange(key, revision, revision.hasValue() ? JsonHeaderCodec.value(node.data()) : null);
     }
 
-    /** The nodes right below one; none if there is no such node. */
+    /** Returns the direct children, or an empty stream if the znode does not exist. */
     public static Stream<ZNode> children(@Nullable ZNode above) {
         return above == null
                 ? Stream.empty()

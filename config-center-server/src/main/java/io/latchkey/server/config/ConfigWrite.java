@@ -17,12 +17,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A change of the configuration that somebody wants. */
+/** A requested configuration change. */
 public interface ConfigWrite {
-    /** @throws ConfigWriteException if the change can't be made as things are */
+    /** @throws ConfigWriteException if the change is not possible in the current state */
     Plan plan(ConfigTree center);
 
-    /** Whether to plan may take so long that an event loop should not wait for it. */
+    /** Returns whether planning may be too slow for an event loop. */
     default boolean isLong() {
         return false;
     }
@@ -33,11 +33,11 @@ public interface ConfigWrite {
     }
 
     /**
-     * The requests that make a change, to be submitted as one transaction; none if there is nothing to do. They also
-     * check everything that the plan relies on. So the change is carried out exactly as planned, or not at all.
+     * The requests of a change, to be submitted as one transaction; empty if there is nothing to do. They also check
+     * every precondition of the plan, so the change is applied exactly as planned or not at all.
      *
-     * @param mark what the leader is told of the release; null for nothing
-     * @param beside new values that are stored elsewhere than in their keys, such as drafts
+     * @param mark the release metadata for the leader, or null
+     * @param beside new values stored outside their keys, such as drafts
      */
     record Plan(List<Request> requests, @Nullable ReleaseMetadata mark, Map<ConfigKey, byte[]> beside) {
         public Plan(List<Request> requests) {
@@ -48,13 +48,13 @@ public interface ConfigWrite {
             this(requests, mark, Map.of());
         }
 
-        /** The same change with some more requests. */
+        /** Returns this plan with additional requests. */
         public Plan and(List<Request> more) {
             return new Plan(Stream.concat(requests.stream(), more.stream()).toList(), mark, beside);
         }
     }
 
-    /** Sets the value of an earlier version again. */
+    /** Restores the value of an earlier version. */
     record Rollback(ConfigKey key, int version, Condition condition) implements ConfigWrite {
         @Override
         public Plan plan(ConfigTree center) {
@@ -77,7 +77,7 @@ public interface ConfigWrite {
         }
     }
 
-    /** Makes a namespace. */
+    /** Creates a namespace. */
     record CreateNamespace(String name, boolean mustBeNew) implements ConfigWrite {
         @Override
         public Plan plan(ConfigTree center) {
@@ -97,8 +97,8 @@ public interface ConfigWrite {
     }
 
     /**
-     * Deletes a namespace that has no keys, including its empty folders. If there are more folders than fit into one
-     * transaction, it deletes only some of them; repeat it until the namespace is gone.
+     * Deletes a namespace that has no keys, including its empty folders. If the folders do not fit in one transaction,
+     * only some are deleted; repeat until the namespace is gone.
      */
     record DeleteNamespace(String name) implements ConfigWrite {
         private static final int BATCH_PATH_BYTES = 200_000;
@@ -122,7 +122,7 @@ public interface ConfigWrite {
             return new Plan(ops);
         }
 
-        /** Whether this plan is the last one, which deletes the namespace itself. */
+        /** Returns whether this is the last plan, which deletes the namespace itself. */
         boolean isFinal(Plan plan) {
             return plan.requests().contains(new Request.Delete(ConfigKey.namespacePath(name), Request.ANY_VERSION));
         }
@@ -149,16 +149,16 @@ public interface ConfigWrite {
     }
 
     /**
-     * What must be true of a key, so that it may be changed.
+     * A precondition for changing a key.
      *
-     * @param versions those that {@link Kind#VERSION} asks for, otherwise none
+     * @param versions the versions that {@link Kind#VERSION} accepts, otherwise empty
      */
     public record Condition(Kind kind, Set<Integer> versions) {
         public static final Condition NONE = new Condition(Kind.NONE, Set.of());
         public static final Condition ABSENT = new Condition(Kind.ABSENT, Set.of());
         public static final Condition PRESENT = new Condition(Kind.PRESENT, Set.of());
 
-        /** What is asked for. */
+        /** The type of condition. */
         public enum Kind {
             /** There is no condition. */
             NONE,
@@ -166,7 +166,7 @@ public interface ConfigWrite {
             ABSENT,
             /** The key must exist, in any version. */
             PRESENT,
-            /** The key must exist in one of certain versions. */
+            /** The key must exist in one of the given versions. */
             VERSION
         }
 
@@ -184,7 +184,7 @@ public interface ConfigWrite {
             return new Condition(Kind.VERSION, versions);
         }
 
-        /** What was expected, for people. */
+        /** Describes the expected state for an error message. */
         String expected() {
             return switch (kind) {
                 case NONE -> "no condition was set";
@@ -201,7 +201,7 @@ public interface ConfigWrite {
             };
         }
 
-        /** @param present the key as it is now; null if it does not exist */
+        /** @param present the current entry, or null if the key does not exist */
         public boolean holds(ConfigTree.@Nullable Entry present) {
             return switch (kind) {
                 case NONE -> true;

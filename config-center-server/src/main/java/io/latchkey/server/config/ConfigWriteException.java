@@ -3,10 +3,10 @@ package io.latchkey.server.config;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** A change of the configuration that can't be made now. The message tells people why, and what to do. */
+/** Thrown when a configuration change is rejected. The message gives the reason and the fix. */
 public final class ConfigWriteException extends RuntimeException {
     private static final long serialVersionUID = 1;
-    /** So many keys are named in the message. */
+    /** The maximum number of keys listed in the message. */
     private static final int NAMED = 5;
 
     private final Why why;
@@ -15,7 +15,7 @@ public final class ConfigWriteException extends RuntimeException {
     private final transient List<Conflict> conflicts;
     private final transient List<ValidationIssue> findings;
 
-    /** The reason why the change can't be made. */
+    /** The reason for the rejection. */
     public enum Why {
         NO_NAMESPACE,
         NAMESPACE_EXISTS,
@@ -27,22 +27,22 @@ public final class ConfigWriteException extends RuntimeException {
         PARENT_IS_EPHEMERAL,
         TOO_CONTENDED,
         NOT_ACCEPTED,
-        /** More or longer values than one transaction takes. */
+        /** The values are too many or too large for one transaction. */
         TOO_LARGE,
-        /** Others have changed keys since; {@link #conflicts} names them. */
+        /** Keys were modified concurrently; see {@link #conflicts}. */
         CHANGED_SINCE,
-        /** What was asked for lies before the beginning of the history that is kept. */
+        /** The requested state predates the retained history. */
         HISTORY_GONE,
-        /** The namespace takes reviewed drafts only. */
+        /** The namespace accepts only reviewed drafts. */
         REVIEW_NEEDED,
-        /** Values are not what their keys say. */
+        /** Values do not match their declared format. */
         MALFORMED
     }
 
     /**
-     * A key that is not as it was expected.
+     * A key that is not in the expected state.
      *
-     * @param version that it has now, 0 if there is no such key
+     * @param version its current version, or 0 if it does not exist
      */
     public record Conflict(String key, int version) {}
 
@@ -64,7 +64,7 @@ public final class ConfigWriteException extends RuntimeException {
         this.findings = List.copyOf(findings);
     }
 
-    /** @param what to do about it */
+    /** @param what the suggested fix */
     public static ConfigWriteException changedSince(List<Conflict> conflicts, String what) {
         String names = conflicts.stream()
                 .limit(NAMED)
@@ -101,22 +101,22 @@ public final class ConfigWriteException extends RuntimeException {
         return why;
     }
 
-    /** The message. */
+    /** Returns the message. */
     public String detail() {
         return detail;
     }
 
-    /** For {@link Why#CONDITION_FAILED}: the version of the key now, 0 if there is none. */
+    /** For {@link Why#CONDITION_FAILED}, returns the key's current version, or 0 if it does not exist. */
     public int presentVersion() {
         return presentVersion;
     }
 
-    /** For {@link Why#CHANGED_SINCE}. */
+    /** Returns the conflicts for {@link Why#CHANGED_SINCE}. */
     public List<Conflict> conflicts() {
         return conflicts;
     }
 
-    /** For {@link Why#MALFORMED}. */
+    /** Returns the issues for {@link Why#MALFORMED}. */
     public List<ValidationIssue> findings() {
         return findings;
     }

@@ -13,36 +13,36 @@ import io.vertx.core.Vertx;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries out changes of the configuration on one event loop, each as one transaction. The transaction fails if
- * something has changed that its plan relied on; then the change is planned again, on the tree in which it failed. This
- * server may lag behind others. So before it refuses a change, it catches up with all that was committed when the
- * request came.
+ * Applies configuration changes on one event loop, each as one transaction. If a precondition of the plan no longer
+ * holds, the transaction fails and the change is planned again on the tree in which it failed. Because this server may
+ * lag, it catches up with everything committed before the request arrived before it rejects a change.
  */
 public record ConfigWriter(LocalTreeView view) {
-    /** How often to plan a change, at most. It is planned again when somebody else has just changed the same key. */
+    /** The maximum number of planning attempts. A change is planned again after a concurrent update of the same key. */
     private static final int ROUNDS_MAX = 50;
 
     /**
-     * A change that was carried out.
+     * An applied change.
      *
-     * @param before the tree for which it was planned
-     * @param after the tree just after the change
+     * @param before the tree that it was planned against
+     * @param after the tree immediately after the change
      */
     public record Done(ConfigTree before, ConfigTree after) {}
 
     /**
-     * Loop only.
+     * Applies a change. Confined to the event loop.
      *
-     * @param caller in whose name the change is made; must be trusted
-     * @return completed on the loop; fails with {@link ConfigWriteException}, {@link io.latchkey.server.replica.NotServingException},
-     *     {@link io.latchkey.server.replica.ReadOnlyException} or {@link io.latchkey.server.replica.OverloadedException}
+     * @param caller the author of the change; must be trusted
+     * @return a future completed on the event loop; fails with {@link ConfigWriteException}, {@link
+     *     io.latchkey.server.replica.NotServingException}, {@link io.latchkey.server.replica.ReadOnlyException} or
+     *     {@link io.latchkey.server.replica.OverloadedException}
      */
     public Future<Done> perform(ConfigWrite write, @Nullable Note note, Caller caller) {
         view.catchUp();
         return new Change(view, write, note, caller).attempt(new ConfigTree(view.tree()), 1);
     }
 
-    /** What somebody wants, as often as it takes. */
+    /** A requested change, retried as needed. */
     private record Change(
             LocalTreeView view, ConfigWrite write, @Nullable Note note, Caller caller) {
         Future<Done> attempt(ConfigTree before, int round) {
@@ -76,7 +76,7 @@ public record ConfigWriter(LocalTreeView view) {
                 ConfigTree after = new ConfigTree(committed.tree());
                 if (error == ErrorCode.OK) {
                     return Future.succeededFuture(new Done(before, after));
-                } else if (error == ErrorCode.NO_AUTH) { // ACLs don't apply here
+                } else if (error == ErrorCode.NO_AUTH) { // ACLs do not apply here.
                     return Future.failedFuture(reviewNeeded());
                 } else if (!isLostRace(error)) {
                     return Future.failedFuture(new ConfigWriteException(Why.NOT_ACCEPTED, refusal(error)));

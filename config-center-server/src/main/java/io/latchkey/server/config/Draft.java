@@ -7,16 +7,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A value that somebody proposes for a key, or its deletion. Nobody gets it before it is published.
+ * A proposed value or deletion for a key. Clients do not see it until it is published.
  *
  * @param value null to delete the key
- * @param base the version of the key that the author has seen, 0 if there was none
- * @param author who has signed in, with the token if it was one; without users, as he calls himself
- * @param person who answers for it, as proved by a sign-in
- * @param first to whom it goes first, in the form in which a gray release stores that; empty if to everybody at once
- * @param version of the draft: 1, 2, 3... with each change
- * @param id of this version; no other draft has had it or will have it
- * @param approvers who has approved just this version
+ * @param base the key version that the author saw, or 0 if there was none
+ * @param author the authenticated identity, including the token if one was used; the declared name if there are no
+ *     users
+ * @param person the accountable person, as authenticated
+ * @param first the initial audience, in the stored form of a gray release; empty to publish to all clients
+ * @param version the draft's version, starting at 1 and incremented with each change
+ * @param id uniquely identifies this version among all drafts
+ * @param approvers the approvers of exactly this version
  */
 public record Draft(
         ConfigKey key,
@@ -34,22 +35,25 @@ public record Draft(
         approvers = List.copyOf(approvers);
     }
 
-    /** Whether whoever can read a token or a key may have written it: only people sign by their name alone. */
+    /**
+     * Returns whether anyone with access to a token or key could have written the draft. Only people are recorded by
+     * name alone.
+     */
     public boolean isByProgram(AccessPolicy rights) {
         return !author.equals(person) || !rights.isHuman(person);
     }
 
-    /** How many people have to approve it, so that two have agreed. */
+    /** Returns the number of approvals required for two people to have agreed. */
     int needed(AccessPolicy rights) {
         return isByProgram(rights) ? 2 : 1;
     }
 
-    /** How many more people have to approve it. */
+    /** Returns the number of approvals still required. */
     public int missing(AccessPolicy rights) {
         return Math.max(0, needed(rights) - approvers.size());
     }
 
-    /** The same with each human among the approvers once, and without its author, who may have turned out to be one. */
+    /** Returns a copy with one approval per person, excluding approvers who turn out to be the author. */
     Draft counted(LinkedIdentities persons) {
         List<String> others = approvers.stream()
                 .filter(one -> !persons.areSame(one, person))
@@ -62,7 +66,7 @@ public record Draft(
         return with(others);
     }
 
-    /** The same, approved by somebody else too. Whoever was the first makes room if that is more than needed. */
+    /** Returns a copy with another approver. The earliest approver is dropped if there are more than required. */
     Draft approvedBy(String other, LinkedIdentities persons, AccessPolicy rights) {
         List<String> all = new ArrayList<>(counted(persons).approvers());
         all.removeIf(one -> persons.areSame(one, other));

@@ -13,16 +13,16 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The drafts of a namespace as a tree has them, and how they are stored: a line of JSON, then, unless the key is to be
- * deleted, a line feed and the value. An approval is a child, and names the transaction that wrote what it approves: so
- * a change of the draft ends it. Any thread.
+ * Reads and encodes the drafts of a namespace. A draft is stored as a line of JSON, followed by a line feed and the
+ * value unless it is a deletion. An approval is a child znode that names the transaction it approves, so editing the
+ * draft invalidates it. Thread-safe.
  */
 public record DraftStore(DataTree tree, String namespace) {
-    /** Below it, the drafts of each namespace; written by the server alone. */
+    /** The parent of each namespace's drafts. Only the server writes it. */
     static final String ROOT = ReservedPath.DRAFTS;
 
     private static final String APPROVAL = "/approval";
-    /** All that servers of earlier releases know of an approval. One is enough for them. */
+    /** The only approval field that earlier releases read. They require a single approval. */
     private static final String LAST = "by";
 
     private static final String ALL = "all";
@@ -41,13 +41,13 @@ public record DraftStore(DataTree tree, String namespace) {
         return path(key) + APPROVAL;
     }
 
-    /** Null if there is none. */
+    /** Returns null if there is no draft. */
     public @Nullable Draft get(ConfigKey key) {
         ZNode node = tree.node(path(key));
         return node == null ? null : draft(node);
     }
 
-    /** Sorted by their keys. */
+    /** Returns all drafts, sorted by key. */
     public List<Draft> all() {
         return nodes().map(this::draft)
                 .filter(Objects::nonNull)
@@ -59,7 +59,7 @@ public record DraftStore(DataTree tree, String namespace) {
         return ConfigTree.children(tree.node(path()));
     }
 
-    /** Bytes of all drafts but that of one key. */
+    /** Returns the total size of all drafts except the one for this key. */
     long bytesBeside(ConfigKey key) {
         ZNode own = tree.node(path(key));
         return nodes().mapToLong(ZNode::dataLength).sum() - (own == null ? 0 : own.dataLength());
@@ -122,7 +122,7 @@ public record DraftStore(DataTree tree, String namespace) {
         return JsonHeaderCodec.encode(head, value);
     }
 
-    /** @param isEnough whether no one else has to approve */
+    /** @param isEnough whether no further approval is required */
     static byte[] approval(Draft draft, boolean isEnough) {
         List<String> all = draft.approvers();
         return new JsonObject()

@@ -18,9 +18,9 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Changes drafts, or publishes them. */
+/** Modifies or publishes drafts. */
 public sealed interface DraftWrite extends ConfigWrite {
-    /** Drafts of a namespace, and bytes of all of them together. */
+    /** The maximum number and total size of a namespace's drafts. */
     int DRAFTS_MAX = 1_000;
 
     long BYTES_MAX = 16_000_000;
@@ -33,7 +33,7 @@ public sealed interface DraftWrite extends ConfigWrite {
         return draft;
     }
 
-    /** @param expected version of the draft, 0 if there must be none, -1 if it doesn't matter */
+    /** @param expected the expected draft version, 0 if there must be none, or -1 for any */
     private static void require(ConfigKey key, @Nullable Draft present, int expected) {
         int version = present == null ? 0 : present.version();
         if (expected >= 0 && expected != version) {
@@ -54,8 +54,8 @@ public sealed interface DraftWrite extends ConfigWrite {
     /**
      * Saves a draft.
      *
-     * @param draft version, id and time are not used; a base of -1 stands for the present version of the key
-     * @param expected version of the draft before, 0 if there must be none, -1 if it doesn't matter
+     * @param draft its version, ID and time are ignored; a base of -1 means the key's current version
+     * @param expected the expected draft version, 0 if there must be none, or -1 for any
      */
     record Save(Draft draft, int expected) implements DraftWrite {
         @Override
@@ -104,15 +104,15 @@ public sealed interface DraftWrite extends ConfigWrite {
     }
 
     /**
-     * A draft that somebody has looked at.
+     * A draft version that the caller has reviewed.
      *
-     * @param version that he saw, {@link #ANY} if he does not say it
+     * @param version the reviewed version, or {@link #ANY}
      */
     record Seen(ConfigKey key, int version) {
         public static final int ANY = -1;
     }
 
-    /** Throws a draft away. */
+    /** Discards a draft. */
     record Discard(ConfigKey key, int expected) implements DraftWrite {
         @Override
         public Plan plan(ConfigTree center) {
@@ -123,12 +123,12 @@ public sealed interface DraftWrite extends ConfigWrite {
     }
 
     /**
-     * Approves drafts in the versions that were looked at.
+     * Approves the reviewed versions of drafts.
      *
-     * @param person who does it, as proved by a sign-in
+     * @param person the authenticated approver
      */
     record Approve(List<Seen> seen, String person) implements DraftWrite {
-        /** It looks at all users. */
+        /** Reads all users. */
         @Override
         public boolean isLong() {
             return true;
@@ -167,9 +167,9 @@ public sealed interface DraftWrite extends ConfigWrite {
     }
 
     /**
-     * Publishes drafts as one release, and removes them.
+     * Publishes drafts as one release and deletes them.
      *
-     * @param seen which ones; empty for all
+     * @param seen the drafts to publish, or empty for all
      * @param allowed throws unless the key may be changed
      */
     record Publish(String namespace, List<Seen> seen, int noteBytes, boolean override, Consumer<ConfigKey> allowed)
@@ -193,7 +193,7 @@ public sealed interface DraftWrite extends ConfigWrite {
             return new Plan(ReleaseWrite.requests(center, edits, noteBytes), mark(center)).and(removal(center, drafts));
         }
 
-        /** Removes drafts that were published, and fails if one has changed since this tree. */
+        /** Returns requests that delete the published drafts and fail if any has changed since this tree. */
         public static List<Request> removal(ConfigTree center, List<Draft> drafts) {
             return drafts.stream()
                     .flatMap(draft -> DraftWrite.removal(center, draft).stream())
@@ -201,9 +201,9 @@ public sealed interface DraftWrite extends ConfigWrite {
         }
 
         /**
-         * The drafts, which may be published as things are.
+         * Returns the drafts after checking that they can be published.
          *
-         * @throws ConfigWriteException if one of them may not
+         * @throws ConfigWriteException if any of them cannot
          */
         public List<Draft> ready(ConfigTree center) {
             List<Draft> drafts = seen.isEmpty()
@@ -243,7 +243,7 @@ public sealed interface DraftWrite extends ConfigWrite {
             }
         }
 
-        /** Whose approval these drafts need before they can be published, for people; empty if they have it. */
+        /** Describes the approvals that the drafts still need, or returns an empty string. */
         public static String missing(List<Draft> drafts, AccessPolicy rights) {
             Map<String, List<String>> keys = new TreeMap<>();
             for (Draft draft : drafts) {
@@ -263,7 +263,7 @@ public sealed interface DraftWrite extends ConfigWrite {
                     .collect(Collectors.joining("; "));
         }
 
-        /** If a review is asked for only since this tree, the leader refuses what nobody has looked at. */
+        /** If review was enabled after this tree, the leader rejects the unreviewed change. */
         public ReleaseMetadata mark(ConfigTree center) {
             boolean reviewed = NamespaceSettings.reviewedFor(center.tree(), namespace) != null;
             return new ReleaseMetadata(Release.Kind.CHANGE, 0, ReleaseMetadata.ANY, reviewed);
@@ -271,14 +271,14 @@ public sealed interface DraftWrite extends ConfigWrite {
     }
 
     /**
-     * Sets what the people of a namespace have decided about it. It takes two of them to do without reviews, or to
-     * have less reviewed: what one asks for is done when another one asks for it too.
+     * Updates a namespace's settings. Disabling or narrowing review requires two people: one requests it, and it takes
+     * effect when another requests it too.
      *
-     * @param settings those for reviews are not used
-     * @param review whether there are to be reviews; null as it is
-     * @param overlays see {@link NamespaceSettings.Review}; null as it is
-     * @param seen the version of the settings that these replace, as {@link ConfigTree#changes} counts; -1 for any
-     * @param person who does it, as proved by a sign-in; empty for a program, null if nobody else has to agree
+     * @param settings the new settings, whose review fields are ignored
+     * @param review whether review is required, or null to leave it unchanged
+     * @param overlays see {@link NamespaceSettings.Review}; null to leave it unchanged
+     * @param seen the expected settings version per {@link ConfigTree#changes}, or -1 for any
+     * @param person the authenticated person; empty for a program, or null if no second person is required
      */
     record Settle(
             String namespace,
@@ -288,7 +288,7 @@ public sealed interface DraftWrite extends ConfigWrite {
             int seen,
             @Nullable String person)
             implements DraftWrite {
-        /** It may look at all users. */
+        /** May read all users. */
         @Override
         public boolean isLong() {
             return true;
@@ -322,11 +322,11 @@ public sealed interface DraftWrite extends ConfigWrite {
                         "disabling review requires requests from two users; sign in as a user, or bypass review with a reason");
             }
             String before = now.endAskedBy();
-            String key = Identity.ADMIN_KEY.toString(); // who has it may be either of them
+            String key = Identity.ADMIN_KEY.toString(); // The holder of the admin key could be either person.
             boolean isAgreed = !before.isEmpty()
                     && !before.equals(key)
                     && !by.equals(key)
-                    && (needed || now.endAsked()) // who wants one thing has not agreed to the other
+                    && (needed || now.endAsked()) // Requesting one change does not imply agreeing to the other.
                     && !LinkedIdentities.in(center.tree()).areSame(before, by);
             return isAgreed ? new Review(needed, more, "", false) : new Review(true, now.overlays(), by, !needed);
         }

@@ -1,8 +1,8 @@
 package io.latchkey.server.config;
 
 /**
- * Sets a value, and what it is, if nothing has told that yet: neither the name of its key, nor somebody who has set
- * formats. So nobody gets past a check.
+ * Sets a value and declares its format, unless the key's name or the namespace's settings already determine one. An
+ * existing format is never overridden, so validation cannot be bypassed.
  */
 public record FormatDeclaringWrite(ConfigWrite write, ConfigKey key, ValueFormat format) implements ConfigWrite {
     @Override

@@ -10,11 +10,11 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the keys of a namespace hold, as far as their names don't tell, and what happens to other values. Stored as two
- * lines of JSON: the leader's rule needs only the first, and schemas can be long.
+ * The declared formats of a namespace's keys, where names do not imply them, and the policy for invalid values. Stored
+ * as two lines of JSON, because the leader's rule needs only the first and schemas can be long.
  *
- * @param formats by key; one that ends with {@code *} stands for all that begin so, and the longest counts
- * @param schemas by the same
+ * @param formats formats by key; a trailing {@code *} matches by prefix, and the longest match wins
+ * @param schemas schemas by key, matched in the same way
  */
 public record FormatSettings(CheckLevel check, Map<String, ValueFormat> formats, Map<String, JsonObject> schemas) {
     static final FormatSettings NONE = new FormatSettings(CheckLevel.WARN, Map.of(), Map.of());
@@ -44,13 +44,13 @@ public record FormatSettings(CheckLevel check, Map<String, ValueFormat> formats,
         return new FormatSettings(head.check, head.formats, schemas);
     }
 
-    /** The same without schemas, for the engine's thread. */
+    /** Reads the settings without schemas, for the engine thread. */
     static FormatSettings withoutSchemas(DataTree tree, String namespace) {
         byte[] data = data(tree, namespace);
         return data == null ? NONE : head(data);
     }
 
-    /** Whether to look at the values of a namespace may take long, however short they are. */
+    /** Returns whether the namespace has schemas, which can make validation slow even for short values. */
     public static boolean hasSchemas(DataTree tree, String namespace) {
         byte[] data = data(tree, namespace);
         byte[] second = data == null ? null : JsonHeaderCodec.value(data);
@@ -61,7 +61,7 @@ public record FormatSettings(CheckLevel check, Map<String, ValueFormat> formats,
         return withoutSchemas(tree, key.namespace()).format(key.key());
     }
 
-    /** Whether the key may hold whatever it is, so that nobody has to look at its values, but for a schema. */
+    /** Returns whether the key accepts any format, so that only a schema could require validation. */
     public static boolean isAnything(DataTree tree, ConfigKey key) {
         return formatOf(tree, key) == ValueFormat.ANY;
     }
@@ -71,7 +71,7 @@ public record FormatSettings(CheckLevel check, Map<String, ValueFormat> formats,
         return node == null ? null : node.data();
     }
 
-    /** What a later release of this program has added is passed over. */
+    /** Parses the first line, ignoring additions from later releases. */
     private static FormatSettings head(byte[] data) {
         JsonObject json = JsonHeaderCodec.head(data);
         Map<String, ValueFormat> formats = new TreeMap<>();
@@ -94,13 +94,13 @@ public record FormatSettings(CheckLevel check, Map<String, ValueFormat> formats,
         return JsonHeaderCodec.encode(head, second.toBuffer().getBytes());
     }
 
-    /** What a key holds, as set or by its name. */
+    /** Returns the key's format, either declared or implied by its name. */
     ValueFormat format(String key) {
         ValueFormat set = longest(formats, key);
         return set == null ? ValueFormat.ofKey(key) : set;
     }
 
-    /** Whether the name of a key, or somebody who has set it, says what the key holds. */
+    /** Returns whether the key's format is declared or implied by its name. */
     boolean isTold(String key) {
         return longest(formats, key) != null || ValueFormat.ofKey(key) != ValueFormat.ANY;
     }
@@ -134,23 +134,20 @@ public record FormatSettings(CheckLevel check, Map<String, ValueFormat> formats,
         return found;
     }
 
-    /** What happens to a value that is not what its key says. */
+    /** The policy for a value that does not match its declared format. */
     public enum CheckLevel {
-        /** It is published, and the answer tells. */
+        /** The value is published, with a warning in the response. */
         WARN,
-        /** It is refused, unless the request asks for {@link #WARN}. */
+        /** The value is rejected unless the request specifies {@link #WARN}. */
         REFUSE,
-        /**
-         * As {@link #REFUSE}. Also, clients of ZooKeeper's protocol can't change keys that have a format, since nobody
-         * looks at what they send.
-         */
+        /** Like {@link #REFUSE}, and ZooKeeper clients cannot write unvalidated values to keys that have a format. */
         EVERYWHERE;
 
         public String word() {
             return name().toLowerCase(Locale.ROOT);
         }
 
-        /** Null if there is none of that name. */
+        /** Returns null if the name is unknown. */
         public static @Nullable CheckLevel named(String word) {
             for (CheckLevel level : values()) {
                 if (level.word().equals(word)) {

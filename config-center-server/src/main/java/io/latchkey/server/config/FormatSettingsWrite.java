@@ -6,12 +6,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Sets what the keys of a namespace hold.
+ * Sets the declared formats of a namespace's keys.
  *
- * @param seen the version of the formats that these replace, as {@link ConfigTree#changes} counts; -1 for any
+ * @param seen the expected version per {@link ConfigTree#changes}, or -1 for any
  */
 public record FormatSettingsWrite(String namespace, FormatSettings settings, int seen) implements ConfigWrite {
-    /** Of all formats and schemas of a namespace. */
+    /** The maximum total size of a namespace's formats and schemas. */
     private static final int BYTES_MAX = 300_000;
 
     static final int KEYS_MAX = 200;
@@ -22,7 +22,7 @@ public record FormatSettingsWrite(String namespace, FormatSettings settings, int
         return new Plan(requests(center));
     }
 
-    /** The same where the namespace is yet to be made, by others of the same transaction. */
+    /** Returns the requests for a namespace that the same transaction may still have to create. */
     List<Request> requests(ConfigTree center) {
         byte[] data = settings.encode();
         if (data.length > BYTES_MAX || settings.count() > KEYS_MAX) {

@@ -3,14 +3,13 @@ package io.latchkey.server.config;
 import java.util.concurrent.TimeUnit;
 
 /**
- * How much of the history is kept. The oldest parts are removed first.
+ * History retention limits. The oldest data is evicted first.
  *
- * @param revisions of each key, at least 1
- * @param bytes of all revisions of a key together; the newest is kept even if it is longer than this
- * @param deletedKeys how many deleted keys of each namespace keep their revisions; at least 1. If there are more, the
- *                    history of the key that was deleted first is removed. If that key is made again, its versions
- *                    start at 1
- * @param ageMs for how long a revision is kept after the next one came; 0 for ever
+ * @param revisions the number of revisions per key, at least 1
+ * @param bytes the total size of a key's revisions; the latest is retained even if it is larger
+ * @param deletedKeys the number of deleted keys per namespace that retain their history, at least 1. The earliest
+ *     deletion is evicted first, and that key restarts at version 1 if it is re-created
+ * @param ageMs how long a revision is retained after it is superseded, or 0 for no limit
  */
 public record HistoryLimits(int revisions, long bytes, int deletedKeys, long ageMs) {
     public static final HistoryLimits DEFAULT = new HistoryLimits(100, 16_000_000, 10_000);
@@ -21,12 +20,12 @@ public record HistoryLimits(int revisions, long bytes, int deletedKeys, long age
         }
     }
 
-    /** Whatever their age. */
+    /** Creates limits without a maximum age. */
     public HistoryLimits(int revisions, long bytes, int deletedKeys) {
         this(revisions, bytes, deletedKeys, 0);
     }
 
-    /** As the people of a namespace want it. */
+    /** Returns these limits with a namespace's overrides applied. */
     HistoryLimits with(NamespaceSettings settings) {
         return settings.revisions() == 0 && settings.revisionDays() == 0
                 ? this

@@ -20,13 +20,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has revisions and releases go when they are too old for their namespace, also where nothing new comes. The leader
- * decides what that is, and deletes it with a transaction: so all servers agree, whatever their clocks say. Loop only.
+ * Deletes revisions and releases that exceed their namespace's age limit, even if nothing new is written. The leader
+ * deletes them in a transaction, so that all servers agree regardless of their clocks. Confined to the event loop.
  */
 public final class HistoryPruner {
     private static final Logger log = LoggerFactory.getLogger(HistoryPruner.class);
     private static final long LOOK_MS = TimeUnit.MINUTES.toMillis(2);
-    /** In one transaction. */
+    /** The maximum number of deletions per transaction. */
     private static final int DELETED_MAX = 1_000;
 
     private static final long STEP_MS_MAX = TimeUnit.MINUTES.toMillis(1);
@@ -36,19 +36,19 @@ public final class HistoryPruner {
     private final Context loop;
     private final LongSupplier wallMs;
     private final LongSupplier nanos;
-    /** The time of day minus the time of the clock that never jumps. */
+    /** Wall-clock time minus monotonic time. */
     private long offsetMs;
-    /** Since the time of day has jumped, which may be a mistake, and what is deleted does not come back. */
+    /** Set after a wall-clock jump, which may be an error. Deletions cannot be undone. */
     private boolean doubts;
 
     private long doubtsSinceNanos;
     private boolean deleting;
 
     /**
-     * Deletes nothing until {@link #look} is called.
+     * Nothing is deleted until {@link #look} is called.
      *
-     * @param wallMs time of day, in ms since 1970
-     * @param nanos as {@link System#nanoTime}
+     * @param wallMs the wall clock, in epoch milliseconds
+     * @param nanos a clock like {@link System#nanoTime}
      */
     public HistoryPruner(LocalTreeView view, Context loop, LongSupplier wallMs, LongSupplier nanos) {
         this.view = view;
@@ -58,7 +58,7 @@ public final class HistoryPruner {
         offsetMs = offsetNowMs();
     }
 
-    /** Calls {@link #look} every few minutes on this loop, as long as Vert.x runs. */
+    /** Calls {@link #look} every few minutes on the given event loop, until Vert.x closes. */
     public static void remove(Vertx vertx, Context loop, ZabServer engine) {
         LocalTreeView view = LocalTreeView.attach(loop, engine);
         view.setEager(false);
@@ -70,7 +70,7 @@ public final class HistoryPruner {
         return wallMs.getAsLong() - TimeUnit.NANOSECONDS.toMillis(nanos.getAsLong());
     }
 
-    /** For a day after a jump the clock may be wrong. */
+    /** The clock is distrusted for a day after a jump. */
     private boolean isClockTrusted() {
         long offsetNowMs = offsetNowMs();
         if (Math.abs(offsetNowMs - offsetMs) > STEP_MS_MAX) {
@@ -85,7 +85,7 @@ public final class HistoryPruner {
         return !doubts;
     }
 
-    /** Deletes everything that is too old, if this server leads. */
+    /** Deletes all expired history if this server is the leader. */
     public Future<?> look() {
         boolean trusted = isClockTrusted();
         view.catchUp();
@@ -103,7 +103,7 @@ public final class HistoryPruner {
         });
     }
 
-    /** Looks elsewhere, since a namespace may have very many keys. */
+    /** Scans off the event loop, because a namespace may have very many keys. */
     private Future<?> deleteSome(long nowMs) {
         DataTree tree = view.tree();
         return loop.executeBlocking(() -> AgeLimits.due(tree, nowMs, DELETED_MAX), false)
@@ -112,23 +112,24 @@ public final class HistoryPruner {
 
     private Future<?> delete(List<Request> requests, long nowMs) {
         return view.submit(Submission.ofServer(new Request.Multi(requests))).compose(done -> {
-            // it fails if somebody publishes meanwhile, which makes the same go; the next look finds the rest
+            // A concurrent publish evicts the same entries and fails this transaction. The next run deletes the rest.
             boolean goesOn = requests.size() == DELETED_MAX && !(done.result() instanceof Result.Failed);
             return goesOn ? deleteSome(nowMs) : Future.succeededFuture();
         });
     }
 
     /**
-     * What namespaces keep for so many days only, or so many of. Any thread.
+     * Finds the history that exceeds each namespace's age or count limits. Thread-safe.
      *
-     * @param most how many requests there may be
+     * @param most the maximum number of requests
      */
     record AgeLimits(DataTree tree, long nowMs, int most, List<Request> requests) {
         /**
-         * Deletes what is too old by now, or too much since the settings have changed. It begins with the oldest, so
-         * that no gap is left. The newest revision of a key and the newest release stay.
+         * Returns requests that delete history that is too old or exceeds lowered limits. The oldest entries are
+         * deleted first, so that no gap remains. The latest revision of each key and the latest release are always
+         * retained.
          *
-         * @param most how many requests there may be; call again if there are as many
+         * @param most the maximum number of requests; call again if it is reached
          */
         static List<Request> due(DataTree tree, long nowMs, int most) {
             AgeLimits limits = new AgeLimits(tree, nowMs, most, new ArrayList<>());
@@ -161,7 +162,7 @@ public final class HistoryPruner {
             }
         }
 
-        /** Those that the namespace does not keep any longer, though nothing new has come that would push them out. */
+        /** Deletes the revisions that the namespace no longer retains, although no new revision has evicted them. */
         private void removeRevisions(String path, @Nullable ZNode history, NamespaceSettings settings) {
             int newest = history == null ? 0 : HistoryUpdate.versionOf(history);
             int version = history == null ? 0 : HistoryUpdate.oldest(newest, history.childCount());

@@ -69,7 +69,7 @@ public record HistoryPurge(String namespace, boolean oldVersions) implements Con
                     break;
                 }
                 batch.delete(path + "/" + HistoryUpdate.versionOf(history), Request.ANY_VERSION);
-                batch.delete(path, history.version()); // fails if the key has been created again
+                batch.delete(path, history.version()); // Fails if the key has been re-created.
                 forgotten = Math.max(forgotten, history.mzxid());
             }
             batch.delete(queuePath + "/" + place, Request.ANY_VERSION);

@@ -13,19 +13,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one more revision does to the history of a key.
+ * Computes the effect of a new revision on a key's history.
  *
- * <p>The newest revision, without its value, is the data of the key's history node, so it is found without a search.
- * Each revision sets that data once, so the version of a key is the znode version of its history node plus 1: whoever
- * checks one of them checks both. The kept revisions are the newest ones, without a gap, so their number tells the
- * oldest.
+ * <p>The history znode's data is the latest revision without its value, so it can be found without a search. Each
+ * revision sets that data once, so a key's version is the history znode's version plus 1, and checking one checks both.
+ * The retained revisions are contiguous and end with the latest, so their count determines the oldest.
  *
- * <p>The history of deleted keys is kept for a while, and removed in the order of their deletion. For that, there is an
- * entry for each deletion below {@code /latchkey/deleted/NAMESPACE}, with rising numbers. An entry counts only if the
- * key was not made again since.
+ * <p>The histories of deleted keys are retained for a while and evicted in order of deletion. Each deletion adds a
+ * numbered entry under {@code /latchkey/deleted/NAMESPACE}. An entry applies only if the key has not been re-created.
  */
 final class HistoryUpdate {
-    /** Below it, the deleted keys of each namespace in the order of their deletion. */
+    /** The parent of each namespace's queue of deleted keys. */
     static final String DELETED = ReservedPath.DELETED_KEYS;
 
     private final DataTree before;
@@ -45,12 +43,12 @@ final class HistoryUpdate {
         nextVersion = history == null ? 1 : versionOf(history) + 1;
     }
 
-    /** The version of the key whose history node this is. */
+    /** Returns the version of the key with this history znode. */
     static int versionOf(ZNode history) {
         return history.stat().version() + 1;
     }
 
-    /** The oldest version that is kept, if {@code kept} versions are kept and the last one is {@code newest}. */
+    /** Returns the oldest retained version, given {@code kept} versions ending with {@code newest}. */
     static int oldest(int newest, int kept) {
         return newest - kept + 1;
     }
@@ -60,8 +58,8 @@ final class HistoryUpdate {
     }
 
     /**
-     * @param value null if it is gone
-     * @param acl of the node that holds or held it
+     * @param value null for a deletion
+     * @param acl the ACL of the znode that holds or held the value
      */
     void add(Revision revision, byte @Nullable [] value, List<Acl> acl) {
         byte[] whole = revision.encode(value);
@@ -77,7 +75,7 @@ final class HistoryUpdate {
         create(key.revisionPath(revision.version()), whole, ConfigTree.readers(acl));
     }
 
-    /** Keeps the value from before the first revision, if there was one, as version 0. */
+    /** Stores the value that preceded the first revision, if any, as version 0. */
     private void keepUnrecorded() {
         ZNode node = before.node(key.path());
         if (node != null && node.data() != null) {
@@ -91,7 +89,7 @@ final class HistoryUpdate {
         int oldest = oldest(newest, history.childCount());
         long bytes = newBytes;
         int keepFrom = newest + 1;
-        long nextMs = nowMs; // when the revision behind came
+        long nextMs = nowMs; // The time of the following revision.
         while (keepFrom > oldest && nextVersion - keepFrom + 1 < limits.revisions()) {
             ZNode older = history.child(Integer.toString(keepFrom - 1));
             bytes += older == null ? 0 : older.stat().dataLength();
@@ -145,7 +143,7 @@ final class HistoryUpdate {
         String forgotten = ConfigKey.historyPath(key.namespace()) + "/" + name;
         ZNode history = before.node(forgotten);
         if (history == null || versionOf(history) != Integer.parseInt(text.substring(0, space))) {
-            return; // the key was made again
+            return; // The key was re-created.
         }
         int newest = versionOf(history);
         for (int version = oldest(newest, history.childCount()); version <= newest; version++) {

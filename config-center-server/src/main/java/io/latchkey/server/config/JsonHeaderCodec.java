@@ -6,8 +6,8 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How things are stored that have a value, like revisions and drafts: one line of JSON, which people can read in any
- * ZooKeeper client, and behind a line feed the value's bytes. Without a value there is no line feed.
+ * The storage format of records that carry a value, such as revisions and drafts: one line of JSON, readable in any
+ * ZooKeeper client, followed by a line feed and the value's bytes. Without a value, there is no line feed.
  */
 public final class JsonHeaderCodec {
     private static final int LINE_FEED = '\n';
@@ -25,7 +25,7 @@ public final class JsonHeaderCodec {
         return new JsonObject(Buffer.buffer(Arrays.copyOf(data, lineEnd(data))));
     }
 
-    /** Null if there is none. */
+    /** Returns the value, or null if there is none. */
     public static byte @Nullable [] value(byte[] data) {
         int end = lineEnd(data);
         return end == data.length ? null : Arrays.copyOfRange(data, end + 1, data.length);

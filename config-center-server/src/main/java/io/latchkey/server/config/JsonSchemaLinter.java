@@ -11,11 +11,11 @@ import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import org.jspecify.annotations.Nullable;
 
-/** Finds in a JSON Schema what would only be noticed when a value is published. */
+/** Detects errors in a JSON Schema that would otherwise surface only when a value is published. */
 public final class JsonSchemaLinter {
     private static final Set<String> TYPES =
             Set.of("object", "array", "string", "number", "integer", "boolean", "null");
-    /** Their members are schemas by names that anybody may choose. */
+    /** Keywords whose members are subschemas under arbitrary names. */
     private static final Set<String> NAMED =
             Set.of("properties", "patternProperties", "$defs", "definitions", "dependentSchemas");
 
@@ -23,7 +23,7 @@ public final class JsonSchemaLinter {
 
     private JsonSchemaLinter() {}
 
-    /** Why it is no usable schema; null if it is. */
+    /** Returns why the schema is unusable, or null if it is usable. */
     public static @Nullable String problem(JsonObject schema) {
         String problem = problem(schema, 0);
         String elsewhere = problem == null ? SchemaReferences.elsewhere(schema) : null;
@@ -88,21 +88,22 @@ public final class JsonSchemaLinter {
     }
 
     /**
-     * Where the references of a JSON Schema lead: to a part of it, by its {@code $id}, or elsewhere. For one schema.
+     * Resolves the references of one JSON Schema: to a part of it, to one of its {@code $id} values, or to an external
+     * document.
      */
     private static final class SchemaReferences {
-        /** What is below them are values, not schemas. */
+        /** Keywords that contain values rather than schemas. */
         static final Set<String> VALUES = Set.of("enum", "const", "default", "examples");
 
         private static final URI ROOT = URI.create("latchkey:/");
 
         private final Set<String> there = new HashSet<>(Set.of(ROOT.toString()));
-        /** As they are written, by what they mean. */
+        /** The references as written, keyed by their resolved form. */
         private final Map<String, String> wanted = new LinkedHashMap<>();
 
         private SchemaReferences() {}
 
-        /** The first that leads elsewhere; null if there is none. */
+        /** Returns the first external reference, or null if there is none. */
         static @Nullable String elsewhere(JsonObject schema) {
             SchemaReferences references = new SchemaReferences();
             references.read(schema, ROOT);
@@ -130,7 +131,7 @@ public final class JsonSchemaLinter {
             try {
                 return base.resolve(text);
             } catch (IllegalArgumentException e) {
-                return URI.create("unknown:/"); // it is no URI
+                return URI.create("unknown:/"); // Not a valid URI.
             }
         }
 

@@ -8,16 +8,16 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A change of a key.
+ * A change to a key.
  *
- * @param revision the newest revision of the key at that time
- * @param value null if the key is gone
+ * @param revision the key's latest revision at that time
+ * @param value null if the key was deleted
  */
 public record KeyChange(ConfigKey key, Revision revision, byte @Nullable [] value) {
 
-    /** The keys that a transaction touched, each once. */
+    /** Returns the distinct keys that a transaction touched. */
     public static Set<ConfigKey> touched(List<Change> changes) {
-        Set<ConfigKey> keys = Set.of(); // most transactions touch none
+        Set<ConfigKey> keys = Set.of(); // Most transactions touch no keys.
         for (Change change : changes) {
             boolean ofValue = !(change instanceof Change.AclChanged);
             ConfigKey key = ofValue && change instanceof Change.OfNode c ? ConfigKey.at(c.path()) : null;
@@ -29,11 +29,11 @@ public record KeyChange(ConfigKey key, Revision revision, byte @Nullable [] valu
         return keys;
     }
 
-    /** The change that a transaction made to a key; null if the key is only a folder and never had a value. */
+    /** Returns the transaction's change to a key, or null if the key is a folder that never had a value. */
     public static @Nullable KeyChange of(Committed committed, ConfigKey key) {
         ConfigTree center = new ConfigTree(committed.tree());
         KeyChange change = of(center, key);
-        // who deletes more keys at once than are remembered makes the history forget some of them at once
+        // Deleting more keys than the history retains evicts some of them immediately.
         return change == null && center.forgottenUpTo(key.namespace()) == committed.zxid()
                 ? new KeyChange(key, forgotten(committed), null)
                 : change;
@@ -43,7 +43,7 @@ public record KeyChange(ConfigKey key, Revision revision, byte @Nullable [] valu
         return new Revision(0, Revision.Kind.DELETE, "", "", committed.txn().timeMs(), committed.zxid(), 0);
     }
 
-    /** The newest change of a key; null if the key is only a folder and never had a value. */
+    /** Returns the key's latest change, or null if the key is a folder that never had a value. */
     static @Nullable KeyChange of(ConfigTree center, ConfigKey key) {
         ConfigTree.Entry entry = center.get(key);
         if (entry != null) {

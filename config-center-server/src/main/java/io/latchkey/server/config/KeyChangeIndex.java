@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The keys of namespaces in the order in which they were changed last, for clients that were disconnected. When a
- * server is lost, all its clients ask for this at once. Any thread may use it.
+ * Indexes each namespace's keys by their last change, for clients that catch up after a disconnect. When a server
+ * fails, all of its clients do this at the same time. Thread-safe.
  */
 public final class KeyChangeIndex {
     private static final Comparator<Touched> ORDER =
@@ -19,15 +19,14 @@ public final class KeyChangeIndex {
 
     private final ChildrenCache<Touched> ordered = new ChildrenCache<>(KeyChangeIndex::order);
 
-    /** The name of a key's history, and when something was added to it last. */
+    /** The name of a key's history and the zxid of its last addition. */
     private record Touched(String history, long zxid) {}
 
     /**
-     * What happened to the keys of a namespace after a transaction, according to the history: for each changed key its
-     * newest change. The oldest of these come first.
+     * Returns the latest change of each key modified after a transaction, oldest first.
      *
-     * @param max changes to tell of at most
-     * @return empty if there are more, or if the history has lost some: then the client has to read everything again
+     * @param max the maximum number of changes
+     * @return empty if there are more, or if the history is incomplete, in which case the client must reload everything
      */
     public Optional<List<KeyChange>> after(ConfigTree center, String namespace, long zxid, int max) {
         if (zxid < forgottenUpTo(center, namespace)) {
@@ -38,7 +37,7 @@ public final class KeyChangeIndex {
             return Optional.of(List.of());
         }
         Touched[] all = ordered.of(histories);
-        // the empty name comes before all others
+        // The empty name sorts first.
         int from = -Arrays.binarySearch(all, new Touched("", zxid + 1), ORDER) - 1;
         return all.length - from > max
                 ? Optional.empty()
@@ -46,10 +45,10 @@ public final class KeyChangeIndex {
     }
 
     /**
-     * The keys that one of the last transactions changed, and no later one.
+     * Returns the keys whose last change was made by the given recent transaction.
      *
-     * @param zxid of the transaction; 0 for the last one of all
-     * @return empty if there is none
+     * @param zxid the transaction, or 0 for the latest
+     * @return empty if there are none
      */
     public List<KeyChange> changedBy(ConfigTree center, String namespace, long zxid) {
         ZNode histories = center.tree().node(ConfigKey.historyPath(namespace));
@@ -88,7 +87,7 @@ public final class KeyChangeIndex {
         return Optional.of(changes);
     }
 
-    /** Up to this zxid, there may have been deletions that the history no longer shows. */
+    /** Returns the zxid up to which deletions may be missing from the history. */
     static long forgottenUpTo(ConfigTree center, String namespace) {
         ZNode line = center.tree().node(HistoryUpdate.deletedPath(namespace));
         byte[] zxid = line == null ? null : line.data();

@@ -9,25 +9,24 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * The keys of namespaces in order, page by page. To sort a large namespace takes long, so it is done only once. Any
- * thread may use it.
+ * Lists a namespace's keys in sorted pages. Sorting a large namespace is slow, so the result is cached. Thread-safe.
  */
 public final class KeyIndex {
     private final ChildrenCache<String> sorted = new ChildrenCache<>(KeyIndex::sort);
 
     /**
-     * Keys in the order of their characters.
+     * A page of keys in lexicographic order.
      *
-     * @param more whether there are keys after the last
+     * @param more whether more keys follow
      */
     public record Page(List<String> keys, boolean more) {}
 
     private record Folder(String prefix, ZNode node) {}
 
     /**
-     * Keys that come after {@code after}.
+     * Returns the keys that follow {@code after}.
      *
-     * @param after need not exist; empty for the first page
+     * @param after a key that need not exist, or empty for the first page
      * @param limit at least 1
      */
     public Page page(ZNode namespace, String after, int limit) {
@@ -38,7 +37,7 @@ public final class KeyIndex {
         return new Page(Collections.unmodifiableList(Arrays.asList(keys).subList(from, to)), to < keys.length);
     }
 
-    /** All keys of a namespace, for once. */
+    /** Returns all keys of a namespace, for one-time use. */
     static List<String> all(ConfigTree center, String namespace) {
         ZNode node = center.namespaceNode(namespace);
         return node == null ? List.of() : Arrays.asList(sort(node));

@@ -11,20 +11,19 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks through the keys of all namespaces in order. Ends early if it takes long or finds much, and tells where to go
- * on.
+ * Scans the keys of all namespaces in order. Stops early on a timeout or a full page, and returns a cursor.
  *
- * @param allowed whether that key may be looked at
- * @param late whether to end
+ * @param allowed tests whether a key may be read
+ * @param late tests whether to stop
  */
 public record KeyScan(ConfigTree center, KeyIndex keys, Predicate<ConfigKey> allowed, BooleanSupplier late) {
     private static final int PAGE_KEYS = 1_000;
 
-    /** @param next namespace and key from behind which to go on; null if all has been looked at */
+    /** @param next the namespace and key after which to resume, or null if the scan is complete */
     public record Page(
             List<KeySearch.Found> found, @Nullable String next) {}
 
-    /** @param after the {@code next} of the page before; empty to begin */
+    /** @param after the {@code next} of the previous page, or empty to start */
     public Page find(KeySearch search, int limit, String after) {
         List<KeySearch.Found> found = new ArrayList<>();
         int slash = after.indexOf('/');
@@ -38,7 +37,7 @@ public record KeyScan(ConfigTree center, KeyIndex keys, Predicate<ConfigKey> all
             while (more && node != null) {
                 KeyIndex.Page page = keys.page(node, last, PAGE_KEYS);
                 for (String name : page.keys()) {
-                    // one key at least, so that whoever goes on gets to the end
+                    // Examine at least one key, so that paging always makes progress.
                     if (found.size() == limit || (begun && late.getAsBoolean())) {
                         return new Page(found, namespace + "/" + last);
                     }
@@ -58,15 +57,15 @@ public record KeyScan(ConfigTree center, KeyIndex keys, Predicate<ConfigKey> all
     }
 
     /**
-     * Finds keys by words, each of which must be in the key with its namespace, in its value, or in the comment of its
-     * newest revision. The case of letters doesn't matter, nor do hyphens and underscores in names and comments.
+     * Matches keys against search terms. Every term must occur in the qualified key, its value, or the comment of its
+     * latest revision. Matching ignores case, and also hyphens and underscores in names and comments.
      */
     public static final class KeySearch {
         private static final int LINE_MAX = 200;
 
         private final List<String> words;
 
-        /** @param query words with spaces between them; at least one */
+        /** @param query one or more space-separated terms */
         public KeySearch(String query) {
             this.words = Arrays.stream(query.toLowerCase(Locale.ROOT).strip().split("\\s+"))
                     .distinct()
@@ -74,14 +73,14 @@ public record KeyScan(ConfigTree center, KeyIndex keys, Predicate<ConfigKey> all
         }
 
         /**
-         * A key that has all words.
+         * A key that matches all terms.
          *
-         * @param line number of the first line of the value that has one of them, from 1; 0 if none has
-         * @param text of that line, else of the first, or of the part around the word if it is long
+         * @param line the 1-based number of the first line of the value that contains a term, or 0
+         * @param text that line, or else the first line, shortened around the term if it is long
          */
         public record Found(ConfigTree.Entry entry, int line, String text) {}
 
-        /** Null if the key does not have all words. */
+        /** Returns null unless the key matches all terms. */
         public @Nullable Found match(ConfigTree.Entry entry) {
             String told = (entry.key().namespace() + "/" + entry.key().key() + "\n"
                             + entry.newest().comment())
@@ -97,12 +96,12 @@ public record KeyScan(ConfigTree center, KeyIndex keys, Predicate<ConfigKey> all
                 }
                 first = at >= 0 && (first < 0 || at < first) ? at : first;
             }
-            // for a few letters the other case has another length; the line is for people, and need not be exact then
+            // Case conversion changes the length of a few letters. The line is only for display and need not be exact.
             Found found = found(entry, value, Math.min(Math.max(0, first), value.length()));
             return first < 0 ? new Found(entry, 0, found.text()) : found;
         }
 
-        /** So that "backoff" is found as "back-off", and the other way round. */
+        /** Removes separators, so that "backoff" and "back-off" match each other. */
         private static String joined(String text) {
             return text.replace("-", "").replace("_", "");
         }

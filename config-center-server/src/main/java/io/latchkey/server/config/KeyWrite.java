@@ -14,10 +14,10 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Changes one key. Levels above it that are missing are made, the namespace too.
+ * Changes one key, creating missing parents and the namespace.
  *
- * @param value null to delete the key; if other keys lie below it, only its value is removed
- * @param condition must hold, or nothing is done
+ * @param value null to delete the key; if it has children, only its value is removed
+ * @param condition the precondition for the change
  */
 public record KeyWrite(ConfigKey key, byte @Nullable [] value, Condition condition) implements ConfigWrite {
     @Override
@@ -26,9 +26,9 @@ public record KeyWrite(ConfigKey key, byte @Nullable [] value, Condition conditi
     }
 
     /**
-     * Plans several in one transaction, each key once.
+     * Plans several edits of distinct keys as one transaction.
      *
-     * @throws ConfigWriteException if one of them is not possible
+     * @throws ConfigWriteException if any of them is not possible
      */
     public static List<Request> requests(ConfigTree center, List<KeyWrite> edits) {
         Requests requests = new Requests(center);
@@ -43,15 +43,15 @@ public record KeyWrite(ConfigKey key, byte @Nullable [] value, Condition conditi
         return requests.all();
     }
 
-    /** They also check all that the plan relies on, as {@link Plan} says. */
+    /** Builds the requests, including the precondition checks described in {@link Plan}. */
     private static final class Requests {
         private final ConfigTree center;
         private final List<Request> requests = new ArrayList<>();
-        /** They come last, since folders are made by what is put below them. */
+        /** Deletions come last, because folders are created by the keys written under them. */
         private final List<ConfigKey> deleted = new ArrayList<>();
-        /** Nodes that the requests make. */
+        /** The znodes that the requests create. */
         private final Set<String> made = new HashSet<>();
-        /** Nodes below which the requests make others. */
+        /** The znodes under which the requests create children. */
         private final Set<String> grown = new HashSet<>();
 
         Requests(ConfigTree center) {
@@ -75,7 +75,7 @@ public record KeyWrite(ConfigKey key, byte @Nullable [] value, Condition conditi
             }
         }
 
-        /** Makes the missing levels above the key. Returns the ACL that new nodes there inherit. */
+        /** Creates the key's missing parents and returns the ACL that new children inherit. */
         private List<Acl> makeFolders(ConfigKey key) {
             List<Acl> acl = Acl.OPEN;
             String path = key.path();
@@ -112,7 +112,7 @@ public record KeyWrite(ConfigKey key, byte @Nullable [] value, Condition conditi
             deleted.add(key);
         }
 
-        /** All of them, to be submitted in this order. */
+        /** Returns all requests in submission order. */
         List<Request> all() {
             List<Request> all = new ArrayList<>(requests);
             for (ConfigKey key : deleted) {
@@ -127,8 +127,8 @@ public record KeyWrite(ConfigKey key, byte @Nullable [] value, Condition conditi
         }
 
         /**
-         * Fails if the folder has got a value since. A folder that never had a value has no history node to check. To
-         * show that this is still so, the node is created and deleted again: the creation fails if the node exists.
+         * Adds a check that the folder still has no value. A folder that never had a value has no history znode to
+         * check, so that znode is created and deleted again; the creation fails if it exists.
          */
         private void checkStillAbsent(ConfigKey key) {
             if (center.tree().node(key.historyPath()) != null) {
@@ -155,7 +155,10 @@ public record KeyWrite(ConfigKey key, byte @Nullable [] value, Condition conditi
                     version);
         }
 
-        /** Fails unless the key is still as it is in this tree. Each change of a key also changes its history node. */
+        /**
+         * Returns a check that the key is unchanged since this tree. Every change to a key also changes its history
+         * znode.
+         */
         private static Request unchanged(ConfigTree center, ConfigKey key) {
             ZNode history = center.tree().node(key.historyPath());
             if (history != null) {

@@ -64,7 +64,7 @@ public record NamespaceMemory(long current, long oldVersions, long deleted, long
     private static long descendantBytes(ZNode top, int topPathLength) {
         record Level(ZNode node, int pathLength, Iterator<String> names) {
             static Level of(ZNode parent, int pathLength) {
-                ZNode node = parent.passing(); // does not keep the children that a snapshot stores as bytes
+                ZNode node = parent.passing(); // Does not retain the children that a snapshot stores as bytes.
                 return new Level(node, pathLength, node.childNames().iterator());
             }
         }

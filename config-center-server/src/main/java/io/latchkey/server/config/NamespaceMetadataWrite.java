@@ -11,15 +11,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a namespace has beside its keys: settings, drafts and gray releases. It can go with the namespace. Then it is
- * kept aside, where nobody is given it, until it is brought back, or another namespace of that name goes in the same
- * way.
+ * Writes that affect a namespace's metadata: its settings, drafts and gray releases. When the namespace is deleted, its
+ * metadata is archived and not served, until it is restored or replaced by that of a later deleted namespace with the
+ * same name.
  */
 public sealed interface NamespaceMetadataWrite extends ConfigWrite {
-    /** Below it, what removed namespaces had; written by the server alone. */
+    /** The archive of deleted namespaces' metadata. Only the server writes it. */
     String ROOT = ReservedPath.REMOVED_NAMESPACES;
 
-    /** Below it, the gray releases of each namespace. Its folders stay, since their numbers go on. */
+    /** The parent of each namespace's gray releases. Its folders are kept, so that their numbering continues. */
     String GRAY = ReservedPath.GRAY_RELEASES;
 
     List<String> KINDS = List.of(NamespaceSettings.ROOT, DraftStore.ROOT, GRAY);
@@ -32,7 +32,7 @@ public sealed interface NamespaceMetadataWrite extends ConfigWrite {
         return kind.substring(kind.lastIndexOf('/') + 1);
     }
 
-    /** Requests that move nodes, as many as fit into one transaction. */
+    /** Collects requests that move znodes, up to the size of one transaction. */
     final class Move {
         private static final int BYTES_OF_ZNODE = 300;
 
@@ -64,7 +64,7 @@ public sealed interface NamespaceMetadataWrite extends ConfigWrite {
             }
         }
 
-        /** Fails if one of them has changed since. */
+        /** The transaction fails if any of the znodes has changed concurrently. */
         private void delete(ZNode node, String path) {
             deleteBelow(node, path);
             steps.add(new Request.Delete(path, node.version()));
@@ -79,13 +79,13 @@ public sealed interface NamespaceMetadataWrite extends ConfigWrite {
             }
         }
 
-        /** Tells those who follow a folder that something has changed in it. */
+        /** Notifies a folder's subscribers that its contents have changed. */
         private void touch(ZNode folder, String path) {
             steps.add(new Request.SetData(path, folder.data(), folder.version()));
         }
     }
 
-    /** Removes a namespace that has no keys, with all else that it has. */
+    /** Deletes a namespace that has no keys, together with its metadata. */
     record Remove(String namespace) implements NamespaceMetadataWrite {
         @Override
         public Plan plan(ConfigTree center) {
@@ -99,13 +99,16 @@ public sealed interface NamespaceMetadataWrite extends ConfigWrite {
             return true;
         }
 
-        /** Whether this discards the settings, drafts or gray releases of an earlier namespace with the same name. */
+        /**
+         * Returns whether this discards the settings, drafts or gray releases of an earlier namespace with the same
+         * name.
+         */
         public boolean replacesEarlier(DataTree tree) {
             ZNode earlier = tree.node(aside(namespace));
             return earlier != null && earlier.childCount() > 0;
         }
 
-        /** @throws ConfigWriteException if there is no such namespace, or if it has too much */
+        /** @throws ConfigWriteException if the namespace does not exist or has too much metadata */
         public List<Request> putAside(ConfigTree center) {
             DataTree tree = center.tree();
             ZNode top = center.namespaceNode(namespace);
@@ -125,7 +128,7 @@ public sealed interface NamespaceMetadataWrite extends ConfigWrite {
             for (String kind : KINDS) {
                 String path = kind + "/" + namespace;
                 ZNode node = tree.node(path);
-                // reviews stay, or they would end by making the namespace anew
+                // Keep the review requirement, or re-creating the namespace would bypass it.
                 boolean stays = kind.equals(NamespaceSettings.ROOT)
                         && NamespaceSettings.of(tree, namespace).review().needed();
                 if (node == null || stays) {
@@ -144,8 +147,8 @@ public sealed interface NamespaceMetadataWrite extends ConfigWrite {
     }
 
     /**
-     * Makes a namespace, if there is none, and gives it what it had when it was removed. What it has got since stays as
-     * it is.
+     * Creates a namespace if it does not exist and restores its archived metadata. Metadata added since the deletion is
+     * kept.
      */
     record BringBack(String namespace, boolean mustBeNew) implements NamespaceMetadataWrite {
         @Override
@@ -157,7 +160,7 @@ public sealed interface NamespaceMetadataWrite extends ConfigWrite {
             if (kept == null) {
                 return new Plan(steps);
             }
-            if (!steps.isEmpty()) { // its keys will inherit who may what
+            if (!steps.isEmpty()) { // Its keys will inherit the ACL.
                 String top = ConfigKey.namespacePath(namespace);
                 steps.set(steps.size() - 1, new Request.Create(top, null, kept.acl(), CreateMode.PERSISTENT));
             }
@@ -166,7 +169,8 @@ public sealed interface NamespaceMetadataWrite extends ConfigWrite {
             for (String kind : KINDS) {
                 ZNode had = kept.child(name(kind));
                 String path = kind + "/" + namespace;
-                // gray releases change what is read, and nobody has approved these since reviews began
+                // Gray releases change what clients read, and these were not approved under the current review
+                // requirement.
                 boolean unseen = kind.equals(GRAY) && NamespaceSettings.reviewedFor(tree, namespace) != null;
                 if (had != null && !unseen && givesBack(had, tree.node(path), path, move)) {
                     move.delete(had, aside(namespace) + "/" + name(kind));
@@ -180,7 +184,7 @@ public sealed interface NamespaceMetadataWrite extends ConfigWrite {
             return new Plan(steps);
         }
 
-        /** Not if there are others now. */
+        /** Restores the znodes unless newer ones exist. */
         private static boolean givesBack(ZNode had, @Nullable ZNode now, String path, Move move) {
             if (now == null) {
                 move.copy(had, path);

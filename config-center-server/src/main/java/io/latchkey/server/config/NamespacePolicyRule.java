@@ -19,21 +19,21 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Refuses changes that the settings of a namespace don't allow, whoever makes them, by HTTP or by the client port: of
- * values where approved drafts are needed, and what would exceed a limit, set or not, see {@link NamespaceQuota}. What
- * the server does by itself, such as the end of a session, goes on.
+ * Rejects changes that a namespace's settings forbid, over both HTTP and the client port: value changes that require
+ * approved drafts, and changes that would exceed an explicit or default limit (see {@link NamespaceQuota}).
+ * Server-initiated changes, such as those at the end of a session, are exempt.
  */
 public final class NamespacePolicyRule implements WriteRule {
     private final RateLimitedLogger log = new RateLimitedLogger(NamespacePolicyRule.class);
     private static final int NAMES_MAX = 1_000;
 
     private final ToLongFunction<DataTree> dataBytesMax;
-    /** By namespace, as long as the settings of all are these. */
+    /** Cached by namespace, until any namespace's settings change. */
     private final Map<String, String> reviewed = new HashMap<>();
 
     private @Nullable ZNode settings;
 
-    /** @param dataBytesMax what the members of a tree can hold, as this server knows now */
+    /** @param dataBytesMax returns the capacity of a tree's members, as currently known to this server */
     public NamespacePolicyRule(ToLongFunction<DataTree> dataBytesMax) {
         this.dataBytesMax = dataBytesMax;
     }
@@ -70,7 +70,7 @@ public final class NamespacePolicyRule implements WriteRule {
     @Override
     public @Nullable ErrorCode refusesAll(DataTree before, DataTree after, List<Change> changes) {
         if (!growsNamespace(changes)) {
-            return null; // most writes are for locks
+            return null; // Most writes are for locks.
         }
         String refusal = NamespaceQuota.of(dataBytesMax.applyAsLong(after)).refusal(before, after, changes);
         if (refusal == null) {
@@ -89,8 +89,11 @@ public final class NamespacePolicyRule implements WriteRule {
         return false;
     }
 
-    /** As {@link NamespaceSettings#reviewedFor}, which may read the settings of all namespaces; empty for none. */
-    @SuppressWarnings("ReferenceEquality") // a node below which nothing has changed is the same object
+    /**
+     * Caches {@link NamespaceSettings#reviewedFor}, which may read the settings of all namespaces. Returns an empty
+     * string for none.
+     */
+    @SuppressWarnings("ReferenceEquality") // An unchanged subtree is the same object.
     private String reviewedFor(DataTree tree, String namespace) {
         ZNode now = tree.node(NamespaceSettings.ROOT);
         if (now != settings || reviewed.size() >= NAMES_MAX) {
@@ -101,7 +104,7 @@ public final class NamespacePolicyRule implements WriteRule {
                 namespace, name -> Objects.requireNonNullElse(NamespaceSettings.reviewedFor(tree, name), ""));
     }
 
-    /** Of the node that it changes; null if it changes none. */
+    /** Returns the path that the operation modifies, or null. */
     static @Nullable String path(Txn op) {
         if (op instanceof Txn.Create create) {
             return create.path();
@@ -113,7 +116,7 @@ public final class NamespacePolicyRule implements WriteRule {
         return op instanceof Txn.Delete delete ? delete.path() : null;
     }
 
-    /** By an ACL, clients would lose what they read; also by that of a new folder. */
+    /** An ACL, including that of a new folder, can also hide values from clients. */
     private static boolean changesWhatIsRead(DataTree before, Txn op) {
         if (op instanceof Txn.Create create) {
             return create.data() != null || !create.acl().stream().anyMatch(NamespacePolicyRule::letsAllRead);
@@ -135,7 +138,7 @@ public final class NamespacePolicyRule implements WriteRule {
         byte[] data = op instanceof Txn.Create create ? create.data() : ((Txn.SetData) op).data();
         ZNode was = makes ? null : before.node(((Txn.SetData) op).path());
         long more = (data == null ? 0L : data.length) - (was == null ? 0 : was.dataLength());
-        // the node of the namespace itself is counted too
+        // The count includes the namespace's own znode.
         return (makes && settings.nodes() > 0 && use.nodes() > settings.nodes())
                 || (more > 0 && settings.bytes() > 0 && use.bytes() + more > settings.bytes());
     }

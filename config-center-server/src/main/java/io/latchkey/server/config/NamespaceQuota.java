@@ -31,7 +31,7 @@ public record NamespaceQuota(long bytesMax) {
         return new NamespaceQuota(dataBytesMax / 2);
     }
 
-    /** Why these changes must be rejected, or null if they are within the limits. */
+    /** Returns why these changes must be rejected, or null if they are within the limits. */
     @Nullable
     String refusal(DataTree before, DataTree after, List<Change> changes) {
         String checked = null;
@@ -76,7 +76,7 @@ public record NamespaceQuota(long bytesMax) {
         if (key != null) {
             return key.namespace();
         }
-        // the znode of the namespace itself holds its settings or a counter, which must stay writable
+        // The namespace's own znode holds its settings or a counter, which must stay writable.
         boolean content = (path.startsWith(DraftStore.ROOT)
                         || path.startsWith(NamespaceMetadataWrite.GRAY)
                         || path.startsWith(NamespaceSettings.ROOT))

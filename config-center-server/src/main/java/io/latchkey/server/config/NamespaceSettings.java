@@ -10,18 +10,18 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the people of a namespace have decided about it.
+ * The settings of a namespace.
  *
- * @param description for people
- * @param color by which they know it, one of {@link #COLORS}
- * @param review who has to agree to a change of values
- * @param releases how many releases are kept, 0 for the server's default
- * @param releaseDays after how many days a release goes, 0 for never
- * @param revisions how many revisions of each key are kept, 0 for the server's default
- * @param revisionDays for how many days a revision is kept after the next one came, 0 for ever
- * @param nodes how many keys and folders there may be, 0 for any number
+ * @param description a free-text description
+ * @param color the display color, one of {@link #COLORS}
+ * @param review the review policy for value changes
+ * @param releases the number of releases to retain, or 0 for the server default
+ * @param releaseDays the maximum age of a release in days, or 0 for no limit
+ * @param revisions the number of revisions to retain per key, or 0 for the server default
+ * @param revisionDays the days for which a superseded revision is retained, or 0 for no limit
+ * @param nodes the maximum number of keys and folders, or 0 for no limit
  * @param bytes the maximum length of all stored values, see {@link NamespaceQuota}; 0 for the default limit
- * @param auditReads whether the audit trail tells who reads values
+ * @param auditReads whether reads of values are audited
  */
 public record NamespaceSettings(
         String description,
@@ -34,29 +34,30 @@ public record NamespaceSettings(
         int nodes,
         int bytes,
         boolean auditReads) {
-    /** Below it, the settings of each namespace; written by the server alone. */
+    /** The parent of each namespace's settings. Only the server writes it. */
     public static final String ROOT = ReservedPath.NAMESPACE_SETTINGS;
 
     public static final NamespaceSettings DEFAULT = new NamespaceSettings("", "", Review.NONE, 0, 0, 0, 0, 0, 0, false);
 
-    /** What divides a namespace from a profile or cluster, and from a namespace of Apollo. */
+    /** The characters that separate a namespace from a profile, a cluster or an Apollo namespace. */
     private static final String DIVIDERS = "-+";
 
     private static final String OF_ALL = "application";
 
     /**
-     * Whether two people have to agree.
+     * The two-person review policy.
      *
-     * @param needed whether values change by approved drafts only
-     * @param overlays whether that is so too for what clients of Spring and Apollo read over the namespace, or below it
-     * @param endAskedBy who wants to have less reviewed; somebody else has to want it too. Empty for nobody
-     * @param endAsked whether he wants to do without any reviews, and not only without those of overlays
+     * @param needed whether values can change only through approved drafts
+     * @param overlays whether this also covers the namespaces that Spring and Apollo clients layer above or below this
+     *     one
+     * @param endAskedBy the person who requested less review, pending a second person; empty if there is none
+     * @param endAsked whether that request is to disable review entirely, rather than only for overlays
      */
     public record Review(boolean needed, boolean overlays, String endAskedBy, boolean endAsked) {
         static final Review NONE = new Review(false, true, "", false);
     }
 
-    /** Empty for none. */
+    /** The empty string means no color. */
     public static final List<String> COLORS = List.of("", "red", "orange", "yellow", "green", "blue", "purple");
 
     private static final int FORMAT = 1;
@@ -72,11 +73,11 @@ public record NamespaceSettings(
     }
 
     /**
-     * The namespace whose settings say that values of this one change by approved drafts only; null if none does. It
-     * may be another one: an application {@code shop} gets {@code shop-prod}, {@code shop+db} and {@code application}
-     * too, if it asks as those of Spring or Apollo do.
+     * Returns the namespace whose settings require review for this one, or null. This may be a different namespace,
+     * because a Spring or Apollo application {@code shop} also reads {@code shop-prod}, {@code shop+db} and {@code
+     * application}.
      *
-     * @param namespace empty for what is above all of them
+     * @param namespace empty for the parent of all namespaces
      */
     public static @Nullable String reviewedFor(DataTree tree, String namespace) {
         if (of(tree, namespace).review().needed()) {
@@ -113,7 +114,7 @@ public record NamespaceSettings(
         return nodes > 0 || bytes > 0;
     }
 
-    /** How people are shown them, and how they are stored, with the version of the format. */
+    /** Returns the form used both for display and for storage, including the format version. */
     public JsonObject json() {
         return new JsonObject()
                 .put("description", description)
@@ -135,7 +136,7 @@ public record NamespaceSettings(
         return new JsonObject().put("v", FORMAT).mergeIn(json()).toBuffer().getBytes();
     }
 
-    /** Settings of a later format are still read, as far as they are known here. */
+    /** Decodes the settings. Known fields of a later format are still read. */
     private static NamespaceSettings decode(byte[] data) {
         try {
             JsonObject json = new JsonObject(Buffer.buffer(data));
@@ -144,7 +145,7 @@ public record NamespaceSettings(
                     json.getString("color", ""),
                     new Review(
                             json.getBoolean("review", false),
-                            // reviews that began before there was this did not mean it
+                            // Reviews enabled before this field existed did not cover overlays.
                             json.getBoolean("reviewOverlays", !json.getBoolean("review", false)),
                             json.getString("reviewEndAskedBy", ""),
                             json.getBoolean("reviewEndAsked", false)),

@@ -15,15 +15,15 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A namespace as it was at a moment, according to its revisions: those that it had before there were releases count as
- * well. Never guesses: what the history no longer tells is refused. Any thread.
+ * A namespace at a point in time, reconstructed from its revisions, including those that predate releases. It never
+ * guesses: a state that the history no longer covers is rejected. Thread-safe.
  */
 public final class PointInTimeView {
     private final ConfigTree center;
     private final String namespace;
     private final long zxid;
     private final long timeMs;
-    /** Whether keys may have existed then of which there is no history any more. */
+    /** Whether keys may have existed at that time whose history has been evicted. */
     private final boolean forgetful;
 
     private PointInTimeView(ConfigTree center, String namespace, long zxid, long timeMs, long surelyPast) {
@@ -34,7 +34,7 @@ public final class PointInTimeView {
         this.forgetful = surelyPast < center.forgottenUpTo(namespace);
     }
 
-    /** @throws ConfigWriteException if there was no such moment yet, or it is not known any more when it was */
+    /** @throws ConfigWriteException if the moment is in the future or can no longer be resolved */
     public static PointInTimeView of(ConfigTree center, String namespace, Moment moment) {
         ReleaseStore releases = ReleaseStore.of(center.tree(), namespace);
         if (moment instanceof Moment.AtZxid at) {
@@ -50,7 +50,7 @@ public final class PointInTimeView {
         return new PointInTimeView(center, namespace, release.zxid(), Long.MAX_VALUE, release.zxid());
     }
 
-    /** @throws ConfigWriteException if it never existed, or is not kept any more */
+    /** @throws ConfigWriteException if the release never existed or is no longer retained */
     public static Release find(ReleaseStore releases, String namespace, int number) {
         Release release = releases.get(number);
         if (release != null) {
@@ -68,10 +68,10 @@ public final class PointInTimeView {
     }
 
     /**
-     * A key as it was then.
+     * Returns a key as it was at that time.
      *
      * @return null if it did not exist
-     * @throws ConfigWriteException if that is not known any more
+     * @throws ConfigWriteException if its state is no longer known
      */
     public ConfigTree.@Nullable Entry get(ConfigKey key) {
         int version = versionOf(key);
@@ -84,9 +84,9 @@ public final class PointInTimeView {
     }
 
     /**
-     * The keys that existed then, sorted.
+     * Returns the sorted keys that existed at that time.
      *
-     * @throws ConfigWriteException if that is not known any more
+     * @throws ConfigWriteException if they are no longer known
      */
     public List<String> keys() {
         return keys((key, refusal) -> {
@@ -95,10 +95,10 @@ public final class PointInTimeView {
     }
 
     /**
-     * The keys that surely existed then, sorted.
+     * Returns the sorted keys that are known to have existed at that time.
      *
-     * @param lost gets each key of which that is not known any more, and why
-     * @throws ConfigWriteException if there may have been others
+     * @param lost receives each key whose state is no longer known, with the reason
+     * @throws ConfigWriteException if there may have been other keys
      */
     public List<String> keys(BiConsumer<String, ConfigWriteException> lost) {
         if (forgetful) {
@@ -123,7 +123,10 @@ public final class PointInTimeView {
         return keys;
     }
 
-    /** All keys that there are or were. Long names of deleted keys are not kept, see {@link HistoryKeyEncoder#keyOf}. */
+    /**
+     * Returns all current and former keys. Long names of deleted keys are not retained; see {@link
+     * HistoryKeyEncoder#keyOf}.
+     */
     private Set<String> known() {
         Set<String> known = new HashSet<>(KeyIndex.all(center, namespace));
         ZNode histories = center.tree().node(ConfigKey.historyPath(namespace));
@@ -137,10 +140,10 @@ public final class PointInTimeView {
     }
 
     private static final int ABSENT = -1;
-    /** It has a value without any revision, and had it then. */
+    /** Marks a key whose current value has no revision and already existed at that time. */
     private static final int NOW = -2;
 
-    /** The version that was the newest then. */
+    /** Returns the key's latest version at that time. */
     private int versionOf(ConfigKey key) {
         ZNode history = center.tree().node(key.historyPath());
         if (history == null) {
@@ -166,7 +169,7 @@ public final class PointInTimeView {
     }
 
     private boolean isPast(ConfigKey key, ZNode history, int version) {
-        if (version == 0) { // its node was made later than the value
+        if (version == 0) { // Its znode was created after the value.
             Revision revision = center.revisionAlone(key, 0);
             return revision != null && revision.zxid() <= zxid && revision.timeMs() <= timeMs;
         }
@@ -194,24 +197,23 @@ public final class PointInTimeView {
                         + since);
     }
 
-    /** A moment in the past of a namespace, as people name it: by a release, a transaction, or the time. */
+    /** A point in a namespace's history, identified by a release, a transaction or a time. */
     public sealed interface Moment {
-        /** As it was just after that release. */
+        /** Immediately after the release. */
         record AtRelease(int number) implements Moment {}
 
-        /** As it was just after that transaction. */
+        /** Immediately after the transaction. */
         record AtZxid(long zxid) implements Moment {}
 
-        /** As it was at that time by the leader's clock. */
+        /** At the given time on the leader's clock. */
         record AtTime(long timeMs) implements Moment {}
 
         Pattern NUMBER = Pattern.compile("\\d{1,19}");
 
         /**
-         * Reads a number as a release, a number from 2^32 on as a zxid, since all zxids are that long, and all else as
-         * a time of ISO 8601 with its offset.
+         * Parses a release number, a zxid (any number of at least 2^32), or an ISO 8601 time with an offset.
          *
-         * @throws IllegalArgumentException if it is none of these; the message says what is right
+         * @throws IllegalArgumentException if the text is none of these; the message describes the accepted forms
          */
         static Moment parse(String text) {
             try {

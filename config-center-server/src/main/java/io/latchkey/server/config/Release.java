@@ -11,15 +11,15 @@ import java.io.UncheckedIOException;
 import java.util.List;
 
 /**
- * Everything that one transaction changed in a namespace.
+ * All changes that one transaction made to a namespace.
  *
- * @param number 1, 2, 3... for each namespace
+ * @param number the sequence number within the namespace, starting at 1
  * @param author as in {@link io.latchkey.server.config.Revision}
- * @param timeMs the leader's clock, in ms since 1970
- * @param restores of a {@link Kind#ROLLBACK}, the release that it undid or went back to; 0 if there is none to name
- * @param items one for each changed key
- * @param unnamed how many more keys were changed than there was room for in {@code items}
- * @param reviewers of the drafts that it has published
+ * @param timeMs the leader's clock, in epoch milliseconds
+ * @param restores for a {@link Kind#ROLLBACK}, the release that it undid or returned to; otherwise 0
+ * @param items one item per changed key
+ * @param unnamed the number of changed keys that did not fit in {@code items}
+ * @param reviewers the authors and approvers of the published drafts
  */
 public record Release(
         int number,
@@ -32,28 +32,28 @@ public record Release(
         List<Item> items,
         int unnamed,
         Reviewers reviewers) {
-    /** New fields don't change it, since older servers ignore them. */
+    /** Not incremented for new fields, because older servers ignore them. */
     private static final int FORMAT = 1;
-    /** So that clients with the usual limit of 1 MiB can read the node. */
+    /** Keeps the znode readable by clients with the default 1 MiB limit. */
     private static final int KEYS_BYTES_MAX = 900_000;
 
     private static final int LINE_BYTES = 256;
     private static final JsonFactory JSON = new JsonFactory();
 
-    /** How it came about. */
+    /** How the release was created. */
     public enum Kind {
         CHANGE,
         ROLLBACK,
-        /** Published past the review that the namespace asks for. */
+        /** Published by bypassing the namespace's review requirement. */
         OVERRIDE
     }
 
     /**
      * A changed key.
      *
-     * @param version that the key has since
-     * @param before the version that it had until then, 0 if none
-     * @param deleted whether it has no value since
+     * @param version its version after the release
+     * @param before its previous version, or 0
+     * @param deleted whether the release deleted it
      */
     public record Item(String key, int version, int before, boolean deleted) {}
 
@@ -61,7 +61,7 @@ public record Release(
         items = List.copyOf(items);
     }
 
-    /** How it is stored: as one line of JSON, which names keys as long as there is room. */
+    /** Encodes the release as one line of JSON that lists as many keys as fit. */
     byte[] encode() {
         ByteArrayOutputStream out = new ByteArrayOutputStream(LINE_BYTES);
         try (JsonGenerator json = JSON.createGenerator(out)) {
@@ -119,7 +119,7 @@ public record Release(
         json.writeEndObject();
     }
 
-    /** @throws IllegalArgumentException if this is a release of a newer format */
+    /** @throws IllegalArgumentException if the release has a newer format */
     static Release decode(byte[] data) {
         JsonObject json = new JsonObject(Buffer.buffer(data));
         int format = json.getInteger("v", 0);

@@ -15,14 +15,14 @@ import org.jspecify.annotations.Nullable;
 public record ReleaseMetadata(Release.Kind kind, int restores, int latest, boolean reviewed) {
     public static final int ANY = -1;
 
-    /** Of a change that was approved where the namespace asks for that. */
+    /** Marks a change that has the required approval. */
     public static final ReleaseMetadata APPROVED = new ReleaseMetadata(Release.Kind.CHANGE, 0, ANY, true);
 
     public static final ReleaseMetadata NONE = new ReleaseMetadata(Release.Kind.CHANGE, 0, ANY, false);
 
     private static final int PARTS = 4;
 
-    /** The same caller, whose change is such a release. */
+    /** Returns the caller with this metadata attached. */
     public Caller on(Caller caller) {
         return RequestMetadata.ofRelease(kind + " " + restores + " " + latest + " " + reviewed)
                 .addTo(caller);
@@ -33,7 +33,7 @@ public record ReleaseMetadata(Release.Kind kind, int restores, int latest, boole
         return encoded == null ? NONE : Objects.requireNonNullElse(parse(encoded), NONE);
     }
 
-    /** Null if it comes from a later release of this program, and says something else. */
+    /** Returns null for an unrecognized format from a later server version. */
     private static @Nullable ReleaseMetadata parse(String text) {
         String[] parts = text.split(" ", -1);
         try {

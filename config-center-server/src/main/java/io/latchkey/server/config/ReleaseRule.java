@@ -21,16 +21,17 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records what each transaction changes in a namespace, in that same transaction, whoever makes it. It reads the
- * revisions that {@link io.latchkey.server.config.RevisionRule} has added, so it must be asked together with that rule.
+ * Records a release for each namespace that a transaction changes, in the same transaction and regardless of the
+ * client. It reads the revisions that {@link io.latchkey.server.config.RevisionRule} adds, so the two rules must be
+ * used together.
  *
- * @param kept how many of the newest releases of each namespace are kept
+ * @param kept the number of releases to retain per namespace
  */
 public record ReleaseRule(int kept) implements WriteRule {
-    /** More than one goes when the limit was lowered. */
+    /** More than one release is evicted after the limit has been lowered. */
     private static final int DROPPED_AT_ONCE = 10;
 
-    /** Somebody who goes back to an earlier state must know all of the present one. */
+    /** A rollback to an earlier state must be based on the latest release. */
     @Override
     public @Nullable ErrorCode refuses(DataTree before, Txn op, Context context) {
         String path = op instanceof Txn.SetAcl ? null : NamespacePolicyRule.path(op);
@@ -76,7 +77,7 @@ public record ReleaseRule(int kept) implements WriteRule {
         return txns;
     }
 
-    /** Of the drafts, or of the gray release, that have gone with their publication. */
+    /** Returns the reviewers of the drafts or the gray release that this publication consumed. */
     private static Reviewers reviewers(
             DataTree before, ConfigTree after, String namespace, List<Release.Item> items, List<Change> changes) {
         String gray = NamespaceMetadataWrite.GRAY + "/" + namespace + "/";
@@ -156,7 +157,7 @@ public record ReleaseRule(int kept) implements WriteRule {
         return new Txn.Create(path, null, ConfigTree.WORLD_READS, NodeKind.PERSISTENT, 0);
     }
 
-    /** Who may read all of the revisions by their ACLs, if these are the same; otherwise nobody. */
+    /** Returns the revisions' common readers if their ACLs are identical, and otherwise no readers. */
     private static List<Acl> readers(ConfigTree after, String namespace, List<Release.Item> items) {
         List<Acl> readers = null;
         for (Release.Item item : items) {
@@ -171,7 +172,7 @@ public record ReleaseRule(int kept) implements WriteRule {
         return readers == null ? List.of() : readers;
     }
 
-    /** The session whose end has deleted the keys, 0 if they were changed otherwise. */
+    /** Returns the session whose end deleted the keys, or 0 for any other change. */
     private static long endedOwner(List<Change> changes) {
         for (Change change : changes) {
             if (change instanceof Change.SessionClosed closed) {

@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The releases of one namespace as a tree has them. They are numbered without a gap. Any thread. */
+/** Reads the releases of one namespace, which are numbered without gaps. Thread-safe. */
 public final class ReleaseStore {
-    /** Below it, the releases of each namespace; written by the server alone. */
+    /** The parent of each namespace's releases. Only the server writes it. */
     static final String ROOT = ReservedPath.RELEASES;
-    /** How many are kept unless the namespace says otherwise. */
+    /** The default number of releases to retain. */
     public static final int KEPT = 1_000;
 
     private final @Nullable ZNode node;
@@ -33,22 +33,22 @@ public final class ReleaseStore {
         return of(tree, namespace).newest();
     }
 
-    /** Its children are made one after the other, and by the server alone. */
+    /** Relies on the children being created sequentially, and only by the server. */
     static int newest(ZNode releases) {
         return (int) releases.createCount();
     }
 
-    /** The number of the newest; 0 if there never was one. */
+    /** Returns the latest release number, or 0 if there has been none. */
     public int newest() {
         return node == null ? 0 : newest(node);
     }
 
-    /** The number of the oldest that is kept; above {@link #newest} if there is none. */
+    /** Returns the oldest retained release number, which exceeds {@link #newest} if there is none. */
     public int oldest() {
         return node == null ? 1 : newest(node) - node.childCount() + 1;
     }
 
-    /** Null if it never existed or is not kept any more. */
+    /** Returns null if the release never existed or is no longer retained. */
     public @Nullable Release get(int number) {
         ZNode release = node(number);
         return release == null || release.data() == null ? null : Release.decode(release.data());
@@ -65,9 +65,9 @@ public final class ReleaseStore {
     }
 
     /**
-     * Releases below a number, the newest first.
+     * Returns the releases below a number, newest first.
      *
-     * @param wanted what to leave out costs time, but no room
+     * @param wanted a filter; skipped releases cost time but do not count toward the limit
      */
     public List<Release> before(int number, int limit, Predicate<Release> wanted) {
         List<Release> found = new ArrayList<>();
@@ -80,13 +80,13 @@ public final class ReleaseStore {
         return found;
     }
 
-    /** When the newest one was made, in ms since 1970; 0 if there is none. */
+    /** Returns the time of the latest release in epoch milliseconds, or 0 if there is none. */
     public long newestMs() {
         ZNode release = node(newest());
         return release == null ? 0 : release.stat().ctime();
     }
 
-    /** The newest that was made at that time or before; 0 if no such release is kept. */
+    /** Returns the latest release at or before the time, or 0 if none is retained. */
     int at(long timeMs) {
         int from = oldest();
         int to = newest() + 1;

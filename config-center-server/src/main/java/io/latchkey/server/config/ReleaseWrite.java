@@ -14,13 +14,11 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Changes several keys of a namespace, all or none. */
+/** Changes several keys of a namespace atomically. */
 public sealed interface ReleaseWrite extends ConfigWrite {
-    /**
-     * What a transaction takes, less what surrounds it. Each value is in it twice: as the value and in its revision.
-     */
+    /** The transaction size limit, minus overhead. Each value counts twice: as the value and in its revision. */
     int BYTES_MAX = 3_100_000;
-    /** Of a changed key, beside its value and its name: revision, release and audit record. */
+    /** The overhead per changed key, in addition to its name and value: revision, release and audit record. */
     int BYTES_OF_KEY = 900;
 
     String LOOK_AGAIN = "Review the current versions and retry";
@@ -36,7 +34,7 @@ public sealed interface ReleaseWrite extends ConfigWrite {
         return BYTES_OF_KEY + 2L * noteBytes + 6L * edit.key().key().length() + (value == null ? 0 : 2L * value.length);
     }
 
-    /** @param noteBytes of author and comment, which each revision has */
+    /** @param noteBytes the size of the author and comment, which each revision repeats */
     static List<Request> requests(ConfigTree center, List<KeyWrite> edits, int noteBytes) {
         List<Conflict> conflicts = new ArrayList<>(0);
         long bytes = 0;
@@ -60,7 +58,7 @@ public sealed interface ReleaseWrite extends ConfigWrite {
         return KeyWrite.requests(center, edits);
     }
 
-    /** What gives the key that value, whatever it has now; null if it has it already. */
+    /** Returns an unconditional edit that sets the value, or null if the key already has it. */
     private static @Nullable KeyWrite edit(ConfigTree center, ConfigKey key, byte @Nullable [] value) {
         ConfigTree.Entry present = center.get(key);
         if (present == null) {
@@ -71,7 +69,7 @@ public sealed interface ReleaseWrite extends ConfigWrite {
                 : new KeyWrite(key, value, Condition.version(present.newest().version()));
     }
 
-    /** Makes these changes. */
+    /** Publishes the given edits. */
     record Publish(List<KeyWrite> edits, int noteBytes) implements ReleaseWrite {
         private static final int FEW = 10;
         private static final int SHORT = 100_000;
@@ -97,9 +95,9 @@ public sealed interface ReleaseWrite extends ConfigWrite {
     }
 
     /**
-     * Gives each key that a release has changed the value from before it.
+     * Restores each key that a release changed to its previous value.
      *
-     * @param force also keys that were changed again since
+     * @param force whether to include keys that have changed again since
      * @param allowed throws unless the key may be changed
      */
     record Undo(
@@ -156,10 +154,9 @@ public sealed interface ReleaseWrite extends ConfigWrite {
     }
 
     /**
-     * Gives keys the values that they had at a moment, and deletes those that did not exist.
+     * Restores keys to their values at a point in time, and deletes those that did not exist then.
      *
-     * @param seen the keys, with the version that the sender knows to be live, 0 for none; empty for all keys, whatever
-     *     they are now
+     * @param seen the keys with their expected live versions (0 for none), or empty to restore all keys unconditionally
      * @param allowed throws unless the key may be changed
      */
     record GoBack(
@@ -201,7 +198,8 @@ public sealed interface ReleaseWrite extends ConfigWrite {
             if (!conflicts.isEmpty()) {
                 throw ConfigWriteException.changedSince(conflicts, LOOK_AGAIN);
             }
-            // of all keys, none may have been changed since this tree, also none that the plan leaves as it is
+            // When restoring all keys, none may have changed since this tree, including those that the plan does not
+            // touch.
             int latest = seen.isEmpty() ? ReleaseStore.newest(center.tree(), namespace) : ReleaseMetadata.ANY;
             int restores =
                     moment instanceof Moment.AtRelease at && seen.isEmpty() && splitter.isComplete() ? at.number() : 0;

@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * Who answers for published drafts, as proved by sign-ins.
+ * The authenticated people accountable for published drafts.
  *
- * @param authors who has written them; empty where nobody signs in
- * @param approvers who has approved them; empty if nobody has
+ * @param authors the authors; empty if authentication is disabled
+ * @param approvers the approvers, if any
  */
 public record Reviewers(List<String> authors, List<String> approvers) {
     public static final Reviewers NONE = new Reviewers(List.of(), List.of());
@@ -39,7 +39,7 @@ public record Reviewers(List<String> authors, List<String> approvers) {
                 .toList();
     }
 
-    /** Empty lists are left out. */
+    /** Omits empty lists. */
     public JsonObject addTo(JsonObject json) {
         if (!authors.isEmpty()) {
             json.put(AUTHORS, new JsonArray(authors));

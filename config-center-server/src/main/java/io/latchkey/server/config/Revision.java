@@ -4,39 +4,42 @@ import io.vertx.core.json.JsonObject;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One change of a key's value, without the value.
+ * The metadata of one change to a key's value.
  *
- * @param version 1, 2, 3... for each key; it goes on when the key is deleted and made again
- * @param author the name that the author gave; otherwise the proved name, or the session
- * @param comment why, in the author's words; may be empty
- * @param timeMs the leader's clock, in ms since 1970
- * @param zxid of the transaction, which made the change and this revision together
- * @param restores the version whose value a rollback brought back, otherwise 0
- * @param trace the {@link TraceContext} of the request that made it, otherwise empty
+ * @param version the key's version, starting at 1 and continuing when the key is deleted and re-created
+ * @param author the declared author, or else the authenticated name, or else the session
+ * @param comment the author's comment, possibly empty
+ * @param timeMs the leader's clock, in epoch milliseconds
+ * @param zxid the transaction that wrote both the change and this revision
+ * @param restores the version that a rollback restored, otherwise 0
+ * @param trace the {@link TraceContext} of the request, or empty
  */
 public record Revision(
         int version, Kind kind, String author, String comment, long timeMs, long zxid, int restores, String trace) {
-    /** New fields don't change it, since older servers ignore them; a change of the meaning of a field raises it. */
+    /**
+     * Incremented when the meaning of a field changes. Not incremented for new fields, because older servers ignore
+     * them.
+     */
     private static final int FORMAT = 1;
 
-    /** Of no trace. */
+    /** Creates a revision without a trace. */
     public Revision(int version, Kind kind, String author, String comment, long timeMs, long zxid, int restores) {
         this(version, kind, author, comment, timeMs, zxid, restores, "");
     }
 
-    /** What happened to the value. */
+    /** The type of change. */
     public enum Kind {
         PUT,
         DELETE,
         ROLLBACK
     }
 
-    /** Whether the key had a value afterwards. */
+    /** Returns whether the key had a value after the change. */
     public boolean hasValue() {
         return kind != Kind.DELETE;
     }
 
-    /** How it is stored, see {@link JsonHeaderCodec}. */
+    /** Encodes the revision; see {@link JsonHeaderCodec}. */
     byte[] encode(byte @Nullable [] value) {
         JsonObject head = new JsonObject()
                 .put("v", FORMAT)
@@ -55,7 +58,7 @@ public record Revision(
         return JsonHeaderCodec.encode(head, value);
     }
 
-    /** @throws IllegalArgumentException if this is a revision of a newer format */
+    /** @throws IllegalArgumentException if the revision has a newer format */
     static Revision decode(byte[] data) {
         JsonObject head = JsonHeaderCodec.head(data);
         int format = head.getInteger("v", 0);

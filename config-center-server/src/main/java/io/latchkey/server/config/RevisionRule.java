@@ -13,9 +13,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a revision of every change of a configuration value, in the same transaction as the change, whoever makes it:
- * the HTTP API, a plain ZooKeeper client, or the end of a session, which deletes its ephemeral nodes. A node without
- * data is a folder, not a key: making or deleting it leaves no revision.
+ * Records a revision for every change to a configuration value, in the same transaction. This covers the HTTP API,
+ * plain ZooKeeper clients, and ephemeral znodes deleted when a session ends. A znode without data is a folder, not a
+ * key, so creating or deleting it records no revision.
  */
 public record RevisionRule(HistoryLimits limits, UndoRetention undoRetention) implements WriteRule {
     public RevisionRule(HistoryLimits limits) {
@@ -32,7 +32,7 @@ public record RevisionRule(HistoryLimits limits, UndoRetention undoRetention) im
         String path = op instanceof Txn.SetData set ? set.path() : op instanceof Txn.Delete delete ? delete.path() : "";
         ConfigKey key = ConfigKey.at(path);
         ZNode was = key == null ? null : before.node(path);
-        // setting the same value again makes no revision, since it would push others out of the history
+        // Rewriting the same value records no revision, because it would evict useful history.
         return key == null || was == null || Arrays.equals(was.data(), value)
                 ? List.of()
                 : record(
@@ -45,7 +45,7 @@ public record RevisionRule(HistoryLimits limits, UndoRetention undoRetention) im
     }
 
     /**
-     * @param value null if the key is gone
+     * @param value null if the key was deleted
      * @param endedOwner the session whose end may have deleted it, otherwise 0
      */
     private List<Txn> record(

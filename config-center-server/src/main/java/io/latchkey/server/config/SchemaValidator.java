@@ -28,7 +28,7 @@ import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
  * run on an event loop. One thread at a time.
  */
 final class SchemaValidator {
-    /** Values in a document, each as often as it is used: an alias in YAML can stand for many. */
+    /** The maximum number of values in a document, counting every use, because a YAML alias can expand to many. */
     private static final int VALUES_MAX = 200_000;
 
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -109,7 +109,9 @@ final class SchemaValidator {
         return new SyntaxFault(0, 0, path, String.valueOf(error.getError()));
     }
 
-    /** Draft 4 has the limit in {@code maximum}, and says that it is exclusive by {@code true}. */
+    /**
+     * Converts the draft 4 form, which has the limit in {@code maximum} and marks it as exclusive with {@code true}.
+     */
     private static JsonObject inNumbers(JsonObject schema) {
         JsonObject plain = new JsonObject();
         schema.forEach(member -> plain.put(member.getKey(), inNumbers(member.getValue())));
@@ -146,7 +148,7 @@ final class SchemaValidator {
                                 .setCodePointLimit(Integer.MAX_VALUE)
                                 .setSchema(
                                         new ValidatedWrite
-                                                .OlderYaml()) // as applications read it, also with what << merges
+                                                .OlderYaml()) // Parse as applications do, including << merges.
                                 .build())
                         .loadAllFromString(text);
             case TOML -> List.of(JSON.convertValue(SyntaxValidator.TomlSyntax.TOML.readTree(text), Map.class));
@@ -175,7 +177,7 @@ final class SchemaValidator {
         return value == null || value instanceof Number || value instanceof Boolean ? value : value.toString();
     }
 
-    /** Ends the walk through a document. */
+    /** Aborts the traversal of a document. */
     private static final class TooMany extends RuntimeException {
         private static final long serialVersionUID = 1;
 

@@ -50,18 +50,20 @@ import org.snakeyaml.engine.v2.nodes.Tag;
 import org.snakeyaml.engine.v2.resolver.CoreScalarResolver;
 import org.snakeyaml.engine.v2.resolver.ScalarResolver;
 
-/** Whether bytes are a document of a format. Time and memory are bounded by their number, whatever they are. */
+/**
+ * Checks that a value is well-formed in a format. Time and memory are bounded by the input size, regardless of content.
+ */
 public final class SyntaxValidator {
     private static final String BYTE_ORDER_MARK = "\uFEFF";
 
     private SyntaxValidator() {}
 
-    /** Null if it is one. */
+    /** Returns null if the value is well-formed. */
     public static @Nullable SyntaxFault fault(ValueFormat format, byte[] value) {
         if (format == ValueFormat.ANY) {
             return null;
         } else if (format == ValueFormat.XML) {
-            return XmlSyntax.fault(value); // which may name an encoding of its own
+            return XmlSyntax.fault(value); // XML may declare its own encoding.
         }
         String text = text(value);
         if (text == null) {
@@ -76,13 +78,13 @@ public final class SyntaxValidator {
         };
     }
 
-    /** Without the mark that some editors put first; null if it is no UTF-8. */
+    /** Decodes UTF-8 and strips a byte-order mark. Returns null if the bytes are not valid UTF-8. */
     public static @Nullable String text(byte[] value) {
         String text = utf8(value);
         return text != null && text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text;
     }
 
-    /** Null if it is no UTF-8. */
+    /** Returns null if the bytes are not valid UTF-8. */
     public static @Nullable String utf8(byte[] value) {
         try {
             return StandardCharsets.UTF_8
@@ -110,11 +112,9 @@ public final class SyntaxValidator {
                 "invalid UTF-8 byte 0x%02x; save the text as UTF-8".formatted(value[in.position()] & 0xff));
     }
 
-    /**
-     * Java's own reader takes nearly everything. It refuses a {@code \\u} that is no character, and doesn't say where.
-     */
+    /** Java's parser accepts almost anything. It rejects a malformed {@code \\u} escape, but without a location. */
     private static final class PropertiesSyntax {
-        /** An escape; behind {@code \\u} four hexadecimal digits are right. */
+        /** Matches an escape. {@code \\u} must be followed by four hexadecimal digits. */
         private static final Pattern ESCAPE = Pattern.compile("\\\\(?:u([0-9a-fA-F]{4})?|.)", Pattern.DOTALL);
 
         private static final Pattern COMMENT = Pattern.compile("(?m)^[ \\t\\f]*[#!].*$");
@@ -133,7 +133,7 @@ public final class SyntaxValidator {
         }
 
         private static int place(String text) {
-            // comments keep their length, so that places stay the same
+            // Blank out comments, preserving positions.
             String code = COMMENT.matcher(text)
                     .replaceAll(comment -> " ".repeat(comment.group().length()));
             Matcher escape = ESCAPE.matcher(code);
@@ -147,8 +147,8 @@ public final class SyntaxValidator {
     }
 
     /**
-     * Whether XML is well-formed. A DOCTYPE is allowed, as many files of Java libraries have one, but nothing of what
-     * it names is read, and no entity is expanded.
+     * Checks that XML is well-formed. A DOCTYPE is allowed, because many Java configuration files have one, but no
+     * external resource is read and no entity is expanded.
      */
     private static final class XmlSyntax {
         private static final int DEPTH_MAX = 1_000;
@@ -186,10 +186,7 @@ public final class SyntaxValidator {
         }
     }
 
-    /**
-     * One YAML document or several. Only the parser's events are looked at, so an alias that stands for a million
-     * others costs as much as any other.
-     */
+    /** Checks one or more YAML documents. Only parser events are examined, so aliases are never expanded. */
     private static final class YamlSyntax {
         private static final int DEPTH_MAX = 200;
         private static final String MERGE = "<<";
@@ -198,7 +195,7 @@ public final class SyntaxValidator {
         private final Deque<Level> levels = new ArrayDeque<>();
         private final Set<Anchor> anchors = new HashSet<>();
 
-        /** A list or a mapping that has begun. */
+        /** An open sequence or mapping. */
         private static final class Level {
             final Set<String> names = new HashSet<>();
             final boolean mapping;
@@ -261,7 +258,7 @@ public final class SyntaxValidator {
             return null;
         }
 
-        /** Notes that a name or a value begins. */
+        /** Handles the start of a key or value. */
         private @Nullable String nodeBegins(NodeEvent node) {
             Level level = levels.peek();
             if (level == null || !level.mapping) {
@@ -270,7 +267,7 @@ public final class SyntaxValidator {
             boolean name = level.nameIsNext;
             level.nameIsNext = !name;
             if (name && node instanceof ScalarEvent scalar && !scalar.getValue().equals(MERGE)) {
-                // 1 and "1" are two names, pool and "pool" are one
+                // 1 and "1" are different keys, but pool and "pool" are the same.
                 boolean text = !scalar.isPlain()
                         || SCALARS.resolve(scalar.getValue(), true).equals(Tag.STR);
                 return level.names.add((text ? "\"" : "") + scalar.getValue())
@@ -281,7 +278,7 @@ public final class SyntaxValidator {
         }
     }
 
-    /** TOML 1.0. */
+    /** Checks TOML 1.0. */
     static final class TomlSyntax {
         static final ObjectReader TOML = new TomlMapper().reader();
         private static final int WORDS_MAX = 200;
@@ -294,7 +291,7 @@ public final class SyntaxValidator {
                 return null;
             } catch (JsonProcessingException e) {
                 SyntaxFault fault = JsonSyntax.fault(e);
-                String why = fault.why(); // it may repeat a number of a million digits
+                String why = fault.why(); // The message may quote a number with a million digits.
                 return why.length() <= WORDS_MAX
                         ? fault
                         : SyntaxFault.at(fault.line(), fault.column(), why.substring(0, WORDS_MAX) + "...");
@@ -302,13 +299,13 @@ public final class SyntaxValidator {
         }
     }
 
-    /** One JSON value, in which no object has a name twice. */
+    /** Checks a single JSON value without duplicate keys. */
     private static final class JsonSyntax {
         private static final JsonFactory JSON = JsonFactory.builder()
                 .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
                 .build();
 
-        /** What the parser says of itself, not of the document. */
+        /** Matches the parts of a message that describe the parser rather than the document. */
         private static final Pattern ASIDE =
                 Pattern.compile(" \\(start marker at .*|: enable `.*|, from `[^`]*`", Pattern.DOTALL);
 
@@ -335,13 +332,13 @@ public final class SyntaxValidator {
                 }
                 return ended ? null : SyntaxFault.at(text, text.length(), "expected a JSON value");
             } catch (StreamConstraintsException e) {
-                return at(json.currentLocation(), fault(e).why()); // which doesn't tell the place
+                return at(json.currentLocation(), fault(e).why()); // The exception has no location.
             } catch (JsonProcessingException e) {
                 return fault(e);
             }
         }
 
-        /** Jackson's words, for its parsers of other formats too. */
+        /** Converts a Jackson error, including those of its parsers for other formats. */
         static SyntaxFault fault(JsonProcessingException e) {
             JsonLocation place = e.getLocation();
             String said = e.getOriginalMessage();

@@ -8,10 +8,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Parses the W3C {@code traceparent} header, which is stored with each version that the request creates. */
 public final class TraceContext {
-    /** Of the request and of its answer. */
+    /** The header name, in both request and response. */
     public static final String HEADER = "traceparent";
 
-    /** Version, trace, span, flags; neither is ff, or all zeros. */
+    /** Matches version, trace ID, span ID and flags. The version must not be ff, and the IDs must not be all zeros. */
     private static final Pattern FORM =
             Pattern.compile("(?!ff)[0-9a-f]{2}-(?!0{32})[0-9a-f]{32}-(?!0{16})[0-9a-f]{16}-[0-9a-f]{2}");
 
@@ -20,22 +20,22 @@ public final class TraceContext {
 
     private TraceContext() {}
 
-    /** The header's value; null if there is none, or a malformed one, which is to be ignored. */
+    /** Returns the header's value, or null if it is absent or malformed. */
     public static @Nullable String read(@Nullable String header) {
         return header != null && FORM.matcher(header).matches() ? header : null;
     }
 
-    /** The part that names the trace, of what {@link #read} has accepted; null for null. */
+    /** Returns the trace ID of a value accepted by {@link #read}, or null for null. */
     public static @Nullable String traceId(@Nullable String trace) {
         return trace == null ? null : trace.substring(ID_BEGIN, ID_END);
     }
 
-    /** The same caller, whose change belongs to that trace. */
+    /** Returns the caller with the trace attached. */
     public static Caller with(Caller caller, @Nullable String trace) {
         return trace == null ? caller : RequestMetadata.ofTrace(trace).addTo(caller);
     }
 
-    /** Empty if there is none. */
+    /** Returns the caller's trace, or an empty string. */
     static String of(Caller caller) {
         return Objects.requireNonNullElse(RequestMetadata.of(caller).trace(), "");
     }

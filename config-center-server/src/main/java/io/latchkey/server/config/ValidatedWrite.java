@@ -31,8 +31,8 @@ import org.snakeyaml.engine.v2.schema.CoreSchema;
 import org.snakeyaml.engine.v2.schema.Schema;
 
 /**
- * A change whose values are looked at before it is made. Those that are stored already are not: what is malformed since
- * long must not keep others from being published.
+ * A write whose new values are validated first. Values that are already stored are not validated, so that an old
+ * malformed value does not block other changes.
  */
 public final class ValidatedWrite implements ConfigWrite {
     private final ConfigWrite write;
@@ -44,8 +44,8 @@ public final class ValidatedWrite implements ConfigWrite {
     private volatile List<ValidationIssue> findings = List.of();
 
     /**
-     * @param asked what the request wants; null for what the namespace says
-     * @param isLong whether to look at the values may take long, beside what the change itself does
+     * @param asked the level in the request, or null for the namespace's setting
+     * @param isLong whether validation may be slow, apart from the write itself
      */
     public ValidatedWrite(ConfigWrite write, String namespace, @Nullable CheckLevel asked, boolean isLong) {
         this.namespace = namespace;
@@ -90,7 +90,7 @@ public final class ValidatedWrite implements ConfigWrite {
         return plan;
     }
 
-    /** Whether the value is to be refused. */
+    /** Validates a value and returns whether it must be rejected. */
     private boolean look(
             ConfigTree center,
             ConfigKey key,
@@ -119,7 +119,7 @@ public final class ValidatedWrite implements ConfigWrite {
         }
     }
 
-    /** Null if the value is what the key says. */
+    /** Returns null if the value matches its declared format. */
     static @Nullable ValidationIssue finding(
             FormatSettings settings, String key, byte[] value, SchemaValidator schemas) {
         ValueFormat format = settings.format(key);
@@ -129,14 +129,14 @@ public final class ValidatedWrite implements ConfigWrite {
         return fault == null ? null : new ValidationIssue(key, format, fault, false);
     }
 
-    /** What was published all the same. */
+    /** Returns the issues in values that were published anyway. */
     public List<ValidationIssue> findings() {
         return findings;
     }
 
     /**
-     * What YAML 1.1 makes of words and numbers without quotes, as Spring reads them. Others, like {@code lock-client},
-     * have the text as it stands.
+     * Resolves unquoted words and numbers as YAML 1.1 does, which is how Spring reads them. Other readers, such as
+     * {@code lock-client}, keep the literal text.
      */
     static final class OlderYaml implements Schema {
         private static final Pattern WORD = Pattern.compile("(?i:yes|no|on|off)");
@@ -148,10 +148,10 @@ public final class ValidatedWrite implements ConfigWrite {
         private static final Pattern FRACTION =
                 Pattern.compile("(?:[-+]?[0-9][0-9_]*\\.[0-9_]*|[-+]?\\.[0-9][0-9_]*)(?:[eE][-+]?[0-9]+)?"
                         + "|[-+]?[0-9][0-9_]*[eE][-+]?[0-9]+");
-        /** A number for 1.2, but no octal one. */
+        /** A number in YAML 1.2 that is not a valid octal number. */
         private static final Pattern NO_OCTAL = Pattern.compile("[-+]?0[0-9]*[89][0-9]*");
 
-        /** A key with another sign than a colon and a space behind it: then it is a text, together with its value. */
+        /** A key followed by a separator other than a colon and a space, which makes the key and value one string. */
         private static final Pattern NO_KEY =
                 Pattern.compile("([\\w.-]+)(?::[\\u00a0\\u3000]|\\uff1a)(.*)", Pattern.DOTALL);
 
@@ -160,7 +160,7 @@ public final class ValidatedWrite implements ConfigWrite {
 
         private final CoreSchema newer = new CoreSchema();
 
-        /** The value, if it is a word or a number that 1.1 reads in a way of its own; else null. */
+        /** Returns the value if YAML 1.1 interprets the word or number specially, otherwise null. */
         private static @Nullable Object value(String plain) {
             if (plain.length() > DIGITS_MAX) {
                 return null;
@@ -168,7 +168,7 @@ public final class ValidatedWrite implements ConfigWrite {
             String digits = plain.replace("_", "").replace("+", "");
             if (WORD.matcher(plain).matches()) {
                 String word = plain.toLowerCase(Locale.ROOT);
-                // yEs is a text
+                // A spelling such as yEs is a string.
                 boolean usual = plain.equals(word)
                         || plain.equals(plain.toUpperCase(Locale.ROOT))
                         || plain.substring(1).equals(word.substring(1));
@@ -216,7 +216,7 @@ public final class ValidatedWrite implements ConfigWrite {
                     }
                 }
             } catch (YamlEngineException e) {
-                return List.of(); // the syntax check reports this
+                return List.of(); // The syntax check reports this.
             }
             return found;
         }

@@ -3,12 +3,12 @@ package io.latchkey.server.config;
 import io.vertx.core.json.JsonObject;
 
 /**
- * A value that is not what its key says.
+ * A value that does not match its declared format.
  *
- * @param doubtful whether it is, but may not be what people mean
+ * @param doubtful whether the value is valid but probably not what was intended
  */
 public record ValidationIssue(String key, ValueFormat format, SyntaxFault fault, boolean doubtful) {
-    /** In one sentence. */
+    /** Describes the issue in one sentence. */
     public String sentence() {
         if (doubtful) {
             return "'" + key + "', " + fault.place() + ": " + fault.why();
@@ -18,7 +18,7 @@ public record ValidationIssue(String key, ValueFormat format, SyntaxFault fault,
                 + fault.place() + ": " + fault.why();
     }
 
-    /** For programs; {@code line} is 0 if the schema has found it. */
+    /** Returns the JSON form, in which {@code line} is 0 for a schema violation. */
     public JsonObject json() {
         return new JsonObject()
                 .put("key", key)
@@ -30,19 +30,19 @@ public record ValidationIssue(String key, ValueFormat format, SyntaxFault fault,
     }
 
     /**
-     * The first place where a value is not what it should be.
+     * The first error in a value.
      *
-     * @param line from 1; 0 if the place is not a line but the {@code path}
-     * @param column from 1, in characters
-     * @param path in the document, as {@code pool/max}; empty if it is a line
-     * @param why in words
+     * @param line the 1-based line, or 0 if the location is given by {@code path}
+     * @param column the 1-based column, in characters
+     * @param path the location in the document, such as {@code pool/max}, or empty if it is given by {@code line}
+     * @param why the error message
      */
     record SyntaxFault(int line, int column, String path, String why) {
         static SyntaxFault at(int line, int column, String why) {
             return new SyntaxFault(Math.max(1, line), Math.max(1, column), "", why);
         }
 
-        /** At a character of the text, counted from 0. */
+        /** Creates a fault at a 0-based character index. */
         static SyntaxFault at(String text, int index, String why) {
             int to = Math.min(index, text.length());
             int line = 1;
@@ -54,7 +54,7 @@ public record ValidationIssue(String key, ValueFormat format, SyntaxFault fault,
             return at(line, text.codePointCount(begin, to) + 1, why);
         }
 
-        /** Where, in words. */
+        /** Describes the location. */
         String place() {
             return line > 0 ? "line " + line + ", column " + column : path.isEmpty() ? "document root" : "at " + path;
         }

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** What a value can be, and which keys are taken for it by their end. */
+/** The format of a value, and the key extensions that imply it. */
 public enum ValueFormat {
     PROPERTIES("properties"),
     YAML("yaml yml"),
@@ -12,22 +12,22 @@ public enum ValueFormat {
     TOML("toml"),
     XML("xml"),
     TEXT("txt"),
-    /** Whatever it is: never looked at. */
+    /** Arbitrary content, which is never validated. */
     ANY("");
 
-    /** With spaces between them. */
+    /** Space-separated. */
     private final String extensions;
 
     ValueFormat(String extensions) {
         this.extensions = extensions;
     }
 
-    /** As people write it. */
+    /** Returns the name used in requests and settings. */
     public String word() {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** As it stands in sentences. */
+    /** Returns the name used in messages. */
     String title() {
         return switch (this) {
             case PROPERTIES -> "properties";
@@ -36,7 +36,7 @@ public enum ValueFormat {
         };
     }
 
-    /** Null if there is none of that name. */
+    /** Returns null if the name is unknown. */
     public static @Nullable ValueFormat named(String word) {
         for (ValueFormat format : values()) {
             if (format.word().equalsIgnoreCase(word)) {
@@ -46,7 +46,7 @@ public enum ValueFormat {
         return null;
     }
 
-    /** The format that the last part of a key tells. */
+    /** Returns the format implied by the key's extension. */
     public static ValueFormat ofKey(String key) {
         int dot = key.lastIndexOf('.');
         String extension =

@@ -1,7 +1,7 @@
 /**
- * The configuration center on the tree: namespaces, keys, the revisions of their values, releases of what was changed
- * together, drafts with their review, and the formats of values. Rules run on the leader's engine thread, plans and
- * reads on any thread. Documents are parsed on workers, never on the engine's thread.
+ * The configuration center, built on the tree: namespaces, keys, revisions, multi-key releases, drafts and their
+ * review, and value formats. Write rules run on the leader's engine thread; plans and reads run on any thread.
+ * Documents are parsed on worker threads, never on the engine thread.
  */
 @NullMarked
 package io.latchkey.server.config;

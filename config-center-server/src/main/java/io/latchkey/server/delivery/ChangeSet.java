@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * Changes of one namespace that are told together. Its encodings are made once, however many clients are told. Belongs
- * to one event loop.
+ * Changes to one namespace that are delivered together. Each encoding is computed once, regardless of the number of
+ * subscribers. Confined to one event loop.
  */
 public final class ChangeSet {
     private final List<KeyChange> changes;
@@ -19,10 +19,10 @@ public final class ChangeSet {
     private final Map<Object, Object> encodings = new HashMap<>(2);
 
     /**
-     * @param tree     has the changes
-     * @param zxid     up to which a client has been told everything once it has these
-     * @param complete whether its values are then those of one moment: of what a client has missed, each key has its
-     *     newest value only, so that one transaction alone may bring a mixture that never was
+     * @param tree a tree that contains the changes
+     * @param zxid the zxid up to which a client is current once it has these changes
+     * @param complete whether the client's values then form a consistent snapshot. A catch-up carries only the latest
+     *     value of each key, so an individual transaction may produce a state that never existed
      */
     ChangeSet(List<KeyChange> changes, DataTree tree, long zxid, boolean complete) {
         this.changes = changes;
@@ -48,17 +48,17 @@ public final class ChangeSet {
     }
 
     /**
-     * The same for somebody who gets other changes.
+     * Returns this set for a subscriber that sees different changes.
      *
-     * @param seen the list of this set if he gets just those
+     * @param seen this set's own list if the subscriber sees exactly those changes
      */
-    @SuppressWarnings("ReferenceEquality") // to compare the values would take longer than to encode them again
+    @SuppressWarnings("ReferenceEquality") // Comparing the values would be slower than encoding them again.
     ChangeSet only(List<KeyChange> seen) {
         return seen == changes ? this : new ChangeSet(seen, tree, zxid, complete);
     }
 
-    /** @param encoding the same object each time, by which the result is found again */
-    @SuppressWarnings("unchecked") // what was stored under this function is its result
+    /** @param encoding the cache key, which must be the same object on each call */
+    @SuppressWarnings("unchecked") // The value stored under a function is that function's result.
     public <T> T as(Function<ChangeSet, T> encoding) {
         Object made = encodings.get(encoding);
         if (made == null) {

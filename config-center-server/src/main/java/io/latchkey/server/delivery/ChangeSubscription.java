@@ -11,16 +11,16 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The changes of one namespace, told to one reader. While the client keeps up, it is told each change as it is
- * committed. A client that reads too slowly, or was disconnected, catches up from the tree: it is told only the newest
- * change of each key that it has missed. So little is queued for a client: what the connection holds, and a limited
- * amount while its missed changes are computed. Loop only.
+ * Delivers the changes of one namespace to one subscriber. A client that keeps up receives each change as it is
+ * committed. A slow or reconnecting client catches up from the tree and receives only the latest change of each key it
+ * missed. Buffering is therefore limited to the connection's write queue, plus a bounded amount while the missed
+ * changes are computed. Confined to the event loop.
  */
 public final class ChangeSubscription {
-    /** If a client has missed more changes, it needs everything again. */
+    /** A client that has missed more changes needs a full snapshot. */
     private static final int REPLAY_MAX = 10_000;
 
-    /** New changes that are kept while a client is told what it has missed, by the bytes of their values. */
+    /** The maximum size of the values buffered during a catch-up. */
     private static final int HELD_BYTES_MAX = 1 << 20;
 
     private static final int CHANGE_BYTES = 200;
@@ -28,7 +28,7 @@ public final class ChangeSubscription {
     private final SubscriptionDispatcher hub;
     final String namespace;
     final FeedReader reader;
-    /** Everything up to this zxid has been told; below 0 when the client knows nothing yet. */
+    /** The zxid up to which all changes have been sent, or negative if the client has nothing yet. */
     private long told;
 
     private boolean live;
@@ -36,7 +36,7 @@ public final class ChangeSubscription {
     private boolean replaced;
     private @Nullable Replay replay;
 
-    /** @param told zxid that the client resumes after, or -1 */
+    /** @param told the zxid after which the client resumes, or -1 */
     public ChangeSubscription(SubscriptionDispatcher hub, String namespace, FeedReader reader, long told) {
         this.hub = hub;
         this.namespace = namespace;
@@ -48,14 +48,14 @@ public final class ChangeSubscription {
         told = zxid;
     }
 
-    /** A transaction has changed the namespace. */
+    /** Handles a transaction that changed the namespace. */
     void live(ChangeSet changes) {
         if (!live && replay == null) {
             return;
         }
         List<KeyChange> seen = reader.seen(changes.changes(), changes.tree());
         if (seen.isEmpty()) {
-            skip(changes); // the next beat moves the zxid on
+            skip(changes); // The next heartbeat advances the zxid.
             return;
         }
         ChangeSet part = changes.only(seen);
@@ -66,7 +66,7 @@ public final class ChangeSubscription {
         }
     }
 
-    /** Who is told first what he has missed hears of this later. */
+    /** Deferred if the client is still catching up. */
     private void skip(ChangeSet changes) {
         if (live) {
             reader.skip(changes);
@@ -75,7 +75,7 @@ public final class ChangeSubscription {
         }
     }
 
-    /** Sends nothing and returns false if there is no room; {@link #onRoom} goes on later. */
+    /** Sends the changes, or returns false if the client's buffer is full. {@link #onRoom} resumes later. */
     private boolean tellIfRoom(ChangeSet changes) {
         boolean room = !reader.isFull();
         if (room) {
@@ -86,35 +86,35 @@ public final class ChangeSubscription {
         return room;
     }
 
-    /** Changes may be missing from now on, so the feed has to catch up before it tells more. */
+    /** Marks the feed as lagging, so that it must catch up before sending more. */
     void fallBehind() {
         live = false;
         replay = null;
     }
 
-    /** The client has room again. */
+    /** Called when the client's buffer has drained. */
     public void onRoom() {
         if (!live && !restarting && hub.source.isServing()) {
             catchUp();
         }
     }
 
-    /** The reader needs everything again, since it may see more or less than before. */
+    /** Sends a full snapshot, because the set of keys that the client may see has changed. */
     public void again() {
         fallBehind();
         restart();
     }
 
     /**
-     * Tells what the client has missed, as far as there is room. Once all of it is told, the feed is live again. A
-     * server that does not serve may skip transactions next, so the hub calls this again when it does.
+     * Sends the missed changes as far as the client's buffer allows, and goes live once all are sent. A server that is
+     * not serving may skip transactions, so the hub calls this again when serving resumes.
      */
     void catchUp() {
         if (restarting || !hub.source.isServing()) {
             return;
         }
         if (told > hub.source.tree().zxid()) {
-            // another server has told the client of changes that this one does not have yet
+            // Another server sent the client changes that this server does not have yet.
             live = false;
             hub.syncThenCatchUp(this);
         } else {
@@ -151,8 +151,8 @@ public final class ChangeSubscription {
     }
 
     /**
-     * Whether the client needs everything again because other data are there now than it was told of: of another
-     * ensemble, or restored from a backup.
+     * Returns whether the client needs a full snapshot because its data came from another cluster or predates a
+     * restore.
      */
     public boolean isReplaced() {
         return replaced;
@@ -169,7 +169,7 @@ public final class ChangeSubscription {
         reader.restart(tree);
     }
 
-    /** The client has everything of the tree at this zxid. */
+    /** Records that the client has a full snapshot at this zxid. */
     public void restarted(long zxid) {
         restarting = false;
         replaced = false;
@@ -181,7 +181,7 @@ public final class ChangeSubscription {
         }
     }
 
-    /** @param serving whether the server serves, and the view has missed nothing */
+    /** @param serving whether the server is serving and the view has missed nothing */
     void beat(boolean serving) {
         if (restarting || reader.isFull()) {
             return;
@@ -198,11 +198,11 @@ public final class ChangeSubscription {
         }
     }
 
-    /** One catch-up from a tree, and the changes that are committed until it ends. */
+    /** One catch-up from a tree, with the changes committed while it runs. */
     private final class Replay {
         private final DataTree tree;
         private final List<ChangeSet> since = new ArrayList<>();
-        /** Those that do not concern the client. */
+        /** The changes that do not affect the client. */
         private final List<ChangeSet> skipped = new ArrayList<>();
 
         private long sinceBytes;
@@ -234,7 +234,7 @@ public final class ChangeSubscription {
 
         void end(AsyncResult<Optional<List<KeyChange>>> missed) {
             if (missed.failed()) {
-                return; // the next beat tries again
+                return; // The next heartbeat retries.
             }
             if (missed.result().isEmpty()) {
                 restart();
@@ -252,7 +252,7 @@ public final class ChangeSubscription {
             }
         }
 
-        /** Tells the missed changes, transaction by transaction. False if the client has no room for all of them. */
+        /** Sends the missed changes, one transaction at a time. Returns false if the client's buffer fills first. */
         private boolean tellMissed(List<KeyChange> all) {
             List<KeyChange> missed = reader.seen(all, tree);
             if (missed.isEmpty() && !all.isEmpty()) {
@@ -272,63 +272,64 @@ public final class ChangeSubscription {
         }
     }
 
-    /** A client that follows a namespace, as its {@link ChangeSubscription} sees it. Called on the loop only. */
+    /** The subscriber of a {@link ChangeSubscription}. Called only on the event loop. */
     public interface FeedReader {
         /**
-         * Whether so much is unread that nothing may be sent now. After it has said so, the reader calls
-         * {@link ChangeSubscription#onRoom} when there is room again.
+         * Returns whether the client's buffer is full. After returning true, the reader calls {@link
+         * ChangeSubscription#onRoom} when it drains.
          */
         boolean isFull();
 
         /**
-         * What the client has to know of these changes, in the order of their transactions.
+         * Returns the changes that the client should receive, in transaction order.
          *
-         * @return the same list if that is all of them
+         * @return the same list if it should receive all of them
          */
         List<KeyChange> seen(List<KeyChange> changes, DataTree tree);
 
         /**
-         * Whether a client that has everything up to this zxid needs all values again, since its own can't be told from
-         * what was changed.
+         * Returns whether a client that is current up to this zxid needs a full snapshot, because its values cannot be
+         * derived from the changes.
          */
         default boolean mustRestart(long zxid, DataTree tree) {
             return false;
         }
 
-        /** Sends changes, none of which may be missing from what the client has seen before. */
+        /** Sends changes, which must follow the previous ones without a gap. */
         void tell(ChangeSet changes);
 
         /**
-         * The client has missed too much, or follows for the first time without a zxid: it needs everything that the
-         * tree has. {@link ChangeSubscription#isReplaced} may tell why. Then {@link ChangeSubscription#restarted} is called, at once or later.
+         * Sends a full snapshot, because the client has missed too much or is subscribing without a zxid; see also
+         * {@link ChangeSubscription#isReplaced}. The reader then calls {@link ChangeSubscription#restarted},
+         * immediately or later.
          */
         void restart(DataTree tree);
 
-        /** The client may not know of any of these changes, or does not follow them. */
+        /** Called for changes that the client may not see or has not subscribed to. */
         default void skip(ChangeSet changes) {
-            // most readers are told nothing of them
+            // Most readers ignore these.
         }
 
-        /** Everything up to this zxid has been told, though nothing of it concerned the client. */
+        /** Signals that the client is current up to this zxid, although no change affected it. */
         void beat(long zxid);
 
-        /** The client has been told all that it has missed, up to that zxid. */
+        /** Signals that the client has caught up to this zxid. */
         default void caughtUp(long zxid) {
-            // most wait for the next change
+            // Most readers wait for the next change.
         }
 
-        /** The server does not serve now. */
+        /** Signals that the server is not serving. */
         void waiting();
 
-        /** Users, roles or sign-ins have changed. */
+        /** Called when users, roles or sign-ins have changed. */
         void checkRights(DataTree tree, AccessPolicy rights);
 
-        /** What was sent outside a turn of the loop's view has to leave now. */
+        /** Flushes output that was written outside a turn of the event loop's view. */
         default void flush() {
-            // mostly it leaves at once
+            // Most readers write immediately.
         }
 
-        /** The server stops. */
+        /** Called when the server stops. */
         void end();
     }
 }

@@ -5,16 +5,16 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client that follows keys.
+ * A client that subscribes to keys.
  *
- * @param client      the same for all connections and sessions of one client
- * @param feed        tells apart what one client follows; below 0 if it asks again and again, and nobody tells it
- * @param namespace   in which the keys are
- * @param prefix      with which they begin, as in {@code db}; empty for all
- * @param application the program that the client belongs to
- * @param instance    one process of it
- * @param address     from which it is connected
- * @param labels      what else it says of itself
+ * @param client an ID shared by all connections and sessions of the client
+ * @param feed distinguishes the client's subscriptions; negative if the client polls
+ * @param namespace the namespace of the keys
+ * @param prefix the key prefix, such as {@code db}, or empty for all keys
+ * @param application the application name
+ * @param instance the process within the application
+ * @param address the client's address
+ * @param labels additional labels that the client reports
  */
 public record ConfigSubscriber(
         long client,
@@ -25,31 +25,31 @@ public record ConfigSubscriber(
         String instance,
         String address,
         Map<String, String> labels) {
-    /** What a client says of itself has at most so many bytes, so that servers can tell each other in one piece. */
+    /** The maximum size of a client's self-description, so that it fits in one gossip message. */
     private static final int BYTES_MAX = 2_000;
 
     private static final int LABELS_MAX = 100;
 
-    /** What feeds of clients have in common that ask. */
+    /** The marker shared by the feed numbers of polling clients. */
     public static final int ASKS = Integer.MIN_VALUE;
 
     public ConfigSubscriber {
         labels = Map.copyOf(labels);
     }
 
-    /** What tells it from all others. */
+    /** Uniquely identifies a subscription. */
     record Id(long client, int feed) {}
 
     Id id() {
         return new Id(client, feed);
     }
 
-    /** Whether it is told of changes as they happen. */
+    /** Returns whether changes are pushed to the client. */
     public boolean isTold() {
         return feed >= 0;
     }
 
-    /** Why this is not accepted; null if it is. */
+    /** Returns why this subscription is invalid, or null if it is valid. */
     public @Nullable String problem() {
         if (labels.size() > LABELS_MAX) {
             return labels.size() + " labels; at most " + LABELS_MAX + " are allowed";
@@ -67,7 +67,7 @@ public record ConfigSubscriber(
         return text.getBytes(StandardCharsets.UTF_8).length;
     }
 
-    /** Whether it follows this key of its namespace. */
+    /** Returns whether the subscription covers this key of its namespace. */
     public boolean follows(String key) {
         return prefix.isEmpty()
                 || (key.startsWith(prefix) && (key.length() == prefix.length() || key.charAt(prefix.length()) == '/'));

@@ -3,32 +3,32 @@ package io.latchkey.server.delivery;
 import java.util.List;
 
 /**
- * What a client has said last of the values that it got.
+ * A client's latest delivery acknowledgment.
  *
- * @param presence   whether it is there
- * @param sinceMs    since when that is so, in ms since 1970; of a client that is there, since when it has taken all
- *                   that it was told within a second
- * @param zxid       up to which it has taken everything; 0 if nothing yet
- * @param tookMicros from the commit, as its server saw it, to this receipt
- * @param refused    values that the application can't use
+ * @param presence the connection status
+ * @param sinceMs when that status began, in epoch milliseconds; for a connected client, since when it has applied every
+ *     change within a second
+ * @param zxid the zxid up to which it has applied all changes, or 0
+ * @param tookMicros the time from the commit, as seen by its server, to this acknowledgment
+ * @param refused the values that the application cannot use
  */
 public record DeliveryAck(Presence presence, long sinceMs, long zxid, long tookMicros, List<Refusal> refused) {
-    /** Whether a client is there. */
+    /** The connection status of a client. */
     public enum Presence {
         CONNECTED(0),
-        /** Its connection was lost; it may come back, here or at another server. */
+        /** The connection was lost. The client may reconnect to any server. */
         LOST(1),
-        /** It has ended by itself. */
+        /** The client disconnected cleanly. */
         LEFT(2);
 
-        /** As servers tell each other. */
+        /** The wire code. */
         final int code;
 
         Presence(int code) {
             this.code = code;
         }
 
-        /** @throws IllegalArgumentException if this release knows no such code */
+        /** @throws IllegalArgumentException if the code is unknown */
         static Presence of(int code) {
             for (Presence presence : values()) {
                 if (presence.code == code) {
@@ -40,11 +40,11 @@ public record DeliveryAck(Presence presence, long sinceMs, long zxid, long tookM
     }
 
     /**
-     * A value that the application does not use as it was published, or a {@link io.latchkey.protocol.DeliveryRemark}.
+     * A value that the application does not use as published, or a {@link io.latchkey.protocol.DeliveryRemark}.
      *
-     * @param key relative to its namespace
-     * @param version of the value; {@link #GONE} if what it can't do without is the key itself
-     * @param reason  its beginning tells the kind, so that servers and clients of earlier releases pass it on as it is
+     * @param key the key, relative to its namespace
+     * @param version the value's version, or {@link #GONE} if a required key was deleted
+     * @param reason the reason, whose prefix encodes its type so that earlier servers and clients pass it on unchanged
      */
     public record Refusal(String key, int version, String reason) {
         static final int GONE = -1;
@@ -52,12 +52,12 @@ public record DeliveryAck(Presence presence, long sinceMs, long zxid, long tookM
         private static final String OVERRIDDEN = "overridden by ";
         private static final String RESTART = "needs a restart";
 
-        /** Whether it is about the change that gave the key that version, or took it away. */
+        /** Returns whether this refers to the change that set or deleted the key at that version. */
         boolean isOf(int changed) {
             return version == GONE || version == changed;
         }
 
-        /** The version that clients are told of a gray value; no key ever has it. */
+        /** Returns the version reported for a gray value, which no real key has. */
         public static int versionByGray(int release) {
             return -1 - release;
         }

@@ -15,12 +15,15 @@ import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Tells the other servers who follows keys here, and what each has taken. Called on the loop of the links. */
+/**
+ * Gossips this server's subscribers and their delivery acknowledgments to the other servers. Called on the event loop
+ * of the peer links.
+ */
 public final class DeliveryGossip implements PeerGossip {
     private final DeliveryTable table;
     private final Map<Integer, Told> told = new HashMap<>();
 
-    /** @param change of the table, up to which the peer knows all */
+    /** @param change the table change up to which the peer is current */
     private record Told(long link, long change) {}
 
     public DeliveryGossip(DeliveryTable table) {
@@ -69,15 +72,15 @@ public final class DeliveryGossip implements PeerGossip {
         table.lostPeer(peer);
     }
 
-    /** The byte form of what servers tell each other about those who follow keys. */
+    /** The wire format of subscriber gossip. */
     record DeliveryPiece(ByteBuffer in) {
-        /** The sender begins from the beginning: what it said before no longer counts. */
+        /** Resets the sender's state, discarding everything it sent before. */
         static final byte AFRESH = 1;
 
         private static final Logger log = LoggerFactory.getLogger(DeliveryPiece.class);
         private static final byte WHOLE = 2;
         private static final byte RECEIPT = 3;
-        /** So that a client with its receipt always fits into one piece. */
+        /** Ensures that a client and its acknowledgment always fit in one message. */
         private static final int REFUSED_BYTES_MAX = 1_500;
 
         private static final int REASON_CHARACTERS_MAX = 200;
@@ -128,7 +131,7 @@ public final class DeliveryGossip implements PeerGossip {
                                                 REASON_CHARACTERS_MAX,
                                                 each.reason().length())));
                 if (refused.length() + one.length() > REFUSED_BYTES_MAX) {
-                    break; // people need some of them, not all
+                    break; // A sample is enough for display.
                 }
                 refused.appendBuffer(one);
                 count++;
@@ -141,7 +144,7 @@ public final class DeliveryGossip implements PeerGossip {
             out.appendShort((short) bytes.length).appendBytes(bytes);
         }
 
-        /** Takes a piece that a peer has sent. What can't be read is left out. */
+        /** Applies a message from a peer, skipping unreadable content. */
         static void read(int peer, byte[] piece, DeliveryTable table) {
             try {
                 new DeliveryPiece(ByteBuffer.wrap(piece)).read(peer, table);

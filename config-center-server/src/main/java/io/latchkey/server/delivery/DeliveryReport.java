@@ -18,12 +18,11 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What has become of published values at each client that follows them. This is the only place that says who has them:
- * the application reads the published value, its beans, records and listeners have taken it, and nothing stands above
- * it.
+ * The delivery status of published values at each subscriber. This is the single definition of applied: the application
+ * reads the published value, its beans, records and listeners have accepted it, and no other source overrides it.
  *
- * @param latencies from the commit to the client's receipt in microseconds, sorted; of clients whose last receipt was
- *                  for this change
+ * @param latencies the sorted times from commit to acknowledgment, in microseconds, for clients whose last
+ *     acknowledgment was for this change
  */
 public record DeliveryReport(List<Client> clients, List<Long> latencies) {
     private static final Comparator<Client> ORDER = Comparator.comparing(
@@ -32,54 +31,54 @@ public record DeliveryReport(List<Client> clients, List<Long> latencies) {
             .thenComparing(client -> client.known().who().client())
             .thenComparing(client -> client.known().who().feed());
 
-    /** What has become of the values at one client. Of several that are true, the first one counts. */
+    /** The delivery status at one client. If several apply, the first takes precedence. */
     public enum State {
         OFFLINE,
         PENDING,
         REFUSED,
-        /** It takes the value when it is started again. */
+        /** The value takes effect after a restart. */
         RESTART,
-        /** Another source of the application wins. */
+        /** Another property source takes precedence. */
         OVERRIDDEN,
-        /** It has another value by a gray release. */
+        /** The client has a different value from a gray release. */
         GRAY,
         /** The value is bound, but something built from the previous value may still be in use. */
         UNCONFIRMED,
         APPLIED
     }
 
-    /** The last change that concerns a client. */
+    /** The last change that affects a client. */
     public record Change(long zxid, long timeMs) {
         public static final Change NONE = new Change(0, 0);
     }
 
     /** The values that clients should have. */
     public interface Wanted {
-        /** Null if it has none of the keys. */
+        /** Returns null if the client subscribes to none of the keys. */
         @Nullable
         Change lastFor(ConfigSubscriber who);
 
-        /** The version of a key; null if the key is not asked for. */
+        /** Returns a key's version, or null if the report does not cover the key. */
         @Nullable
         Integer version(String key);
 
-        /** Keys of which it has another value, each with the number of a gray release. */
+        /** Returns the keys for which the client has a different value, each with its gray release number. */
         Map<String, Integer> gray(ConfigSubscriber who);
 
         /**
-         * The last change of gray releases: a client has what {@link #gray} says only once it has that. 0 if nobody
-         * tells whether it has it.
+         * Returns the zxid of the last gray release change. {@link #gray} holds only once the client has acknowledged
+         * it. Returns 0 if the client does not report this.
          */
         long grayZxid(Known known);
     }
 
     /**
-     * @param sinceMs since when that is so
-     * @param refused keys that the application does not use as they are, with the reasons
-     * @param others  the same of keys that are not asked for
+     * @param sinceMs when the client entered this state
+     * @param refused the keys that the application does not use as published, with the reasons
+     * @param others the same for keys that the report does not cover
      * @param unconfirmed requested keys whose previous value may still be in use
-     * @param unread  requested keys that nothing in the application has read
-     * @param gray    keys of which it has another value, each with the number of a gray release
+     * @param unread requested keys that nothing in the application has read
+     * @param gray the keys with a different value, each with its gray release number
      */
     public record Client(
             Known known,
@@ -91,11 +90,11 @@ public record DeliveryReport(List<Client> clients, List<Long> latencies) {
             List<Refusal> unread,
             Map<String, Integer> gray) {}
 
-    /** Sorted by application and instance. */
+    /** Builds a report sorted by application and instance. */
     public static DeliveryReport of(List<Known> all, Wanted wanted) {
         List<Client> clients = new ArrayList<>();
         List<Long> latencies = new ArrayList<>();
-        Map<String, @Nullable Change> byPrefix = new HashMap<>(); // most clients follow the same keys
+        Map<String, @Nullable Change> byPrefix = new HashMap<>(); // Most clients subscribe to the same keys.
         for (Known known : all) {
             ConfigSubscriber who = known.who();
             if (!byPrefix.containsKey(who.prefix())) {
@@ -173,23 +172,23 @@ public record DeliveryReport(List<Client> clients, List<Long> latencies) {
         return (int) clients.stream().filter(client -> client.state() == state).count();
     }
 
-    /** The latency that this part of the clients has not exceeded; 0 if none is known. */
+    /** Returns the latency at the given quantile, or 0 if none is known. */
     public long latency(double part) {
         return latencies.isEmpty()
                 ? 0
                 : latencies.get((int) Math.min(latencies.size() - 1L, (long) Math.ceil(latencies.size() * part) - 1));
     }
 
-    /** Which clients have another value than one asks for, by which gray release. */
+    /** Determines which gray release, if any, gives a client a value other than the expected one. */
     public static final class GrayValues {
         private final List<Part> parts = new ArrayList<>();
 
-        /** @param others its keys whose values are other ones */
+        /** @param others the release's keys whose values differ */
         private record Part(GrayRelease release, Set<String> keys, Set<String> others) {}
 
         /**
-         * @param releases the one that counts comes first
-         * @param wanted what one asks for of a key; null if it is not asked for
+         * @param releases the releases in order of precedence
+         * @param wanted returns a key's expected value, or null if the report does not cover it
          */
         public GrayValues(List<GrayRelease> releases, Function<String, @Nullable KeyChange> wanted) {
             for (GrayRelease release : releases) {
@@ -211,7 +210,7 @@ public record DeliveryReport(List<Client> clients, List<Long> latencies) {
             }
         }
 
-        /** The number of the release for each key of which the client has another value. */
+        /** Returns the release number for each key for which the client has a different value. */
         public Map<String, Integer> of(ConfigSubscriber who) {
             if (parts.isEmpty()) {
                 return Map.of();

@@ -12,49 +12,49 @@ import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
-/** All clients that follow keys, at this server and at the others, with their receipts. Any thread. */
+/** The subscribers of this and all other servers, with their delivery acknowledgments. Thread-safe. */
 public final class DeliveryTable {
-    /** How long a client that was lost is shown. */
+    /** How long a lost client stays listed. */
     static final long LOST_MS = 10 * 60_000;
-    /** How long it is known that a client has left: until no server shows it as lost any more. */
+    /** How long a departure is remembered, which must be until no server lists the client as lost. */
     private static final long LEFT_MS = LOST_MS + 10_000;
 
-    /** Of the clients that are gone; those that went first are forgotten first. */
+    /** The maximum number of departed clients retained. The earliest are evicted first. */
     private static final int GONE_MAX = 10_000;
 
     private final LongSupplier nowMs;
-    /** Changes that have their number. */
+    /** The number of changes that have been assigned a sequence number. */
     private final AtomicLong begun = new AtomicLong();
-    /** Changes that can be seen in the table. */
+    /** The number of changes that are visible in the table. */
     private final AtomicLong done = new AtomicLong();
-    /** Counts what the other servers tell. */
+    /** The number of updates received from peers. */
     private final AtomicLong heard = new AtomicLong();
 
     private final Map<ConfigSubscriber.Id, Own> own = new ConcurrentHashMap<>();
     private final Map<Integer, Map<ConfigSubscriber.Id, Known>> others = new ConcurrentHashMap<>();
 
-    /** @param nowMs time of day, in ms since 1970 */
+    /** @param nowMs the wall clock, in epoch milliseconds */
     public DeliveryTable(LongSupplier nowMs) {
         this.nowMs = nowMs;
     }
 
     /**
-     * One client and its last receipt.
+     * A client and its last acknowledgment.
      *
-     * @param server at which it is or was; 0 for this one
+     * @param server the server that it is or was connected to, or 0 for this one
      */
     public record Known(ConfigSubscriber who, DeliveryAck receipt, int server) {}
 
     /**
      * A client of this server.
      *
-     * @param session by which it follows
-     * @param joined  which change of this table its arrival was
-     * @param changed which change its last receipt was
+     * @param session the session that holds the subscription
+     * @param joined the table change that added it
+     * @param changed the table change of its last acknowledgment
      */
     record Own(ConfigSubscriber who, long session, DeliveryAck receipt, long joined, long changed) {}
 
-    /** A client follows from now on. */
+    /** Registers a subscriber. */
     public void joined(ConfigSubscriber who, long session) {
         long change = begun.incrementAndGet();
         DeliveryAck first = new DeliveryAck(Presence.CONNECTED, nowMs.getAsLong(), 0, 0, List.of());
@@ -62,12 +62,12 @@ public final class DeliveryTable {
         done.incrementAndGet();
     }
 
-    /** It says what has become of the values. */
+    /** Records a client's acknowledgment. */
     public void taken(ConfigSubscriber who, long zxid, long tookMicros, List<Refusal> refused) {
         taken(who, zxid, tookMicros, refused, false);
     }
 
-    /** @param late whether it has taken something that it was told more than a second ago */
+    /** @param late whether the client applied a change more than a second after it was sent */
     public void taken(ConfigSubscriber who, long zxid, long tookMicros, List<Refusal> refused, boolean late) {
         update(
                 who,
@@ -79,17 +79,20 @@ public final class DeliveryTable {
                         refused));
     }
 
-    /** It was told something else than everybody, or everything again, and has not said yet that it has it. */
+    /**
+     * Records that a client was sent different values from the others, or a full snapshot, and has not yet acknowledged
+     * them.
+     */
     public void owes(ConfigSubscriber who) {
         update(who, was -> new DeliveryAck(was.presence(), was.sinceMs(), 0, 0, was.refused()));
     }
 
-    /** It does not follow any more. */
+    /** Records that a client is no longer subscribed. */
     public void gone(ConfigSubscriber who, boolean byItself) {
         update(who, was -> was.become(byItself ? Presence.LEFT : Presence.LOST, nowMs.getAsLong()));
     }
 
-    /** A later connection of the same client has another object, and is not concerned. */
+    /** Does not affect a later connection of the same client, which uses a different object. */
     @SuppressWarnings("ReferenceEquality")
     private void update(ConfigSubscriber who, UnaryOperator<DeliveryAck> change) {
         long number = begun.incrementAndGet();
@@ -107,16 +110,17 @@ public final class DeliveryTable {
     }
 
     /**
-     * The number of the last change, if the table has all of them up to there.
+     * Returns the number of the last change if all changes up to it are visible.
      *
-     * @param before returned if another thread is about to change something: who took a later number would never see it
+     * @param before returned instead if another thread is in the middle of a change, which a reader with a later number
+     *     would miss
      */
     long changes(long before) {
         long seen = done.get();
         return seen == begun.get() ? seen : before;
     }
 
-    /** This server's clients whose last change has a greater number. */
+    /** Returns this server's clients that changed after the given change number. */
     List<Own> ownSince(long change) {
         List<Own> since = new ArrayList<>();
         for (Own each : own.values()) {
@@ -127,7 +131,7 @@ public final class DeliveryTable {
         return since;
     }
 
-    /** Forgets who has left, or was lost long ago. To be called now and then. */
+    /** Evicts clients that left or were lost long ago. Call periodically. */
     public void tidy() {
         long now = nowMs.getAsLong();
         own.values().removeIf(each -> isOver(each.receipt(), now));
@@ -148,12 +152,12 @@ public final class DeliveryTable {
                 || (receipt.presence() == Presence.LOST && age > LOST_MS);
     }
 
-    /** Another number after each change of this table, at this server or another one. */
+    /** Returns a number that changes with every local or remote update. */
     public long revision() {
         return done.get() + heard.get();
     }
 
-    // ---- what other servers say
+    // Updates from peers.
 
     void forgetPeer(int peer) {
         others.put(peer, new ConcurrentHashMap<>());
@@ -165,18 +169,18 @@ public final class DeliveryTable {
         heard.incrementAndGet();
     }
 
-    /** Empty for a server of an earlier version, which tells nothing. */
+    /** Empty for a server on an earlier version, which does not gossip. */
     private Map<ConfigSubscriber.Id, Known> ofPeer(int peer) {
         return others.computeIfAbsent(peer, id -> new ConcurrentHashMap<>());
     }
 
-    /** A receipt of a client that the peer has told of before. */
+    /** Records an acknowledgment from a client that the peer has already announced. */
     void heard(int peer, ConfigSubscriber.Id id, DeliveryAck receipt) {
         ofPeer(peer).computeIfPresent(id, (same, known) -> new Known(known.who(), receipt, peer));
         heard.incrementAndGet();
     }
 
-    /** The peer can't be reached: its clients are lost until they come back somewhere. */
+    /** Marks the clients of an unreachable peer as lost until they reconnect to some server. */
     void lostPeer(int peer) {
         long now = nowMs.getAsLong();
         ofPeer(peer)
@@ -186,13 +190,13 @@ public final class DeliveryTable {
         heard.incrementAndGet();
     }
 
-    // ---- answers
+    // Queries.
 
     /**
-     * Who follows something in a namespace. A client that has moved to another server is counted there, and one that
-     * was lost no more once it has a successor.
+     * Returns the subscribers of a namespace. A client that moved is listed under its new server, and a lost client is
+     * omitted once it has a successor.
      */
-    @SuppressWarnings("ReferenceEquality") // one of the same map
+    @SuppressWarnings("ReferenceEquality") // The entry comes from the same map.
     public List<Known> of(String namespace) {
         Map<ConfigSubscriber.Id, Known> found = new HashMap<>();
         own.values().forEach(each -> add(new Known(each.who(), each.receipt(), 0), namespace, found));
@@ -205,14 +209,14 @@ public final class DeliveryTable {
         return List.copyOf(found.values());
     }
 
-    /** Who comes under the same name for the same keys stands in the place of one that was lost. */
+    /** A client with the same name and keys replaces a lost one. */
     private record Place(String application, String instance, String prefix) {
         static Place of(ConfigSubscriber who) {
             return new Place(who.application(), who.instance(), who.prefix());
         }
     }
 
-    /** What the clients that are connected to this server follow, by their sessions. */
+    /** Returns the subscriptions of this server's connected clients, by session. */
     public Map<Long, List<ConfigSubscriber>> ownBySession() {
         return own.values().stream()
                 .filter(each -> each.receipt().presence() == Presence.CONNECTED)
@@ -225,7 +229,7 @@ public final class DeliveryTable {
         }
     }
 
-    /** Where it is connected; if that is nowhere, or two servers say so, what was told last. */
+    /** Prefers the connected entry. If neither or both are connected, prefers the more recent. */
     private static Known newer(Known a, Known b) {
         boolean here = a.receipt().presence() == Presence.CONNECTED;
         boolean there = b.receipt().presence() == Presence.CONNECTED;
@@ -235,7 +239,7 @@ public final class DeliveryTable {
         return a.receipt().sinceMs() >= b.receipt().sinceMs() ? a : b;
     }
 
-    /** How many clients of this server follow something. */
+    /** Returns the number of subscribers on this server. */
     public long count() {
         return own.values().stream()
                 .filter(each -> each.receipt().presence() == Presence.CONNECTED)

@@ -13,16 +13,13 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Which values one client gets where gray releases differ from what is published, and which of them it has been told.
- * Belongs to one thread.
- */
+/** Tracks one client's gray values: those it should have and those it has been sent. Confined to one thread. */
 public final class GrayOverlay {
     private final GrayReleaseStore releases;
     private final ConfigSubscriber who;
-    /** Keys of which the client has a gray value, with the transaction that it is of. */
+    /** The keys for which the client has a gray value, with the zxid of each. */
     private final Map<String, Long> told = new HashMap<>();
-    /** Whether {@link #told} is all there is: a client that comes back may have values from before. */
+    /** Whether {@link #told} is complete. A reconnecting client may hold earlier gray values. */
     private boolean known;
 
     public GrayOverlay(GrayReleaseStore releases, ConfigSubscriber who) {
@@ -30,7 +27,7 @@ public final class GrayOverlay {
         this.who = who;
     }
 
-    /** The gray values that the client should have with that tree. */
+    /** Returns the gray values that the client should have at this tree. */
     public Map<String, KeyChange> values(DataTree tree) {
         List<GrayRelease> all = releases.of(tree, who.namespace());
         if (all.isEmpty()) {
@@ -47,16 +44,16 @@ public final class GrayOverlay {
         return values;
     }
 
-    /** Whether the client has missed changes of gray releases, so that nobody knows which of its values are gray. */
+    /** Returns whether the client has missed gray release changes, so that its gray values are unknown. */
     public boolean hasMissed(long zxid, DataTree tree) {
         return !known && GrayReleaseStore.changedAt(tree, who.namespace()) > zxid;
     }
 
     /**
-     * What to tell the client of changes.
+     * Returns the changes to send to the client.
      *
-     * @param published what was changed for everybody
-     * @return the same list if gray releases have no part in it
+     * @param published the changes published to all clients
+     * @return the same list if no gray release is involved
      */
     public List<KeyChange> of(List<KeyChange> published, DataTree tree) {
         known = true;
@@ -84,7 +81,7 @@ public final class GrayOverlay {
         return new ArrayList<>(tell.values());
     }
 
-    /** What everybody has, told now to somebody who had something else. */
+    /** Returns the published value, for a client that had a gray value. */
     public static KeyChange published(ConfigTree center, ConfigKey key) {
         ConfigTree.Entry entry = center.get(key);
         long now = center.tree().zxid();
@@ -96,7 +93,7 @@ public final class GrayOverlay {
                         entry.value());
     }
 
-    /** The client gets everything anew, with these gray values. */
+    /** Resets the state for a full snapshot with these gray values. */
     public void begin(Map<String, KeyChange> values) {
         known = true;
         told.clear();
@@ -104,9 +101,9 @@ public final class GrayOverlay {
     }
 
     /**
-     * The client has been told of these.
+     * Records that the changes were sent.
      *
-     * @return whether one of them is a gray value, or takes the place of one
+     * @return whether any of them is or replaces a gray value
      */
     public boolean told(Collection<KeyChange> changes) {
         boolean gray = false;

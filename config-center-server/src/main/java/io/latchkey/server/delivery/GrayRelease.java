@@ -10,14 +10,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Values that only some applications get.
+ * A gray (canary) release: values that only selected instances receive.
  *
- * @param number   counts in each namespace
- * @param audience who gets them
- * @param priority of two that have the same key, the one with the greater priority counts, then the later one
- * @param zxid     of the transaction that has changed it last
- * @param approved whether somebody has looked at the values, so that they may be published for everybody too
- * @param reviewers of the drafts that it was made from
+ * @param number the sequence number within the namespace
+ * @param audience the clients that receive the values
+ * @param priority the precedence for overlapping keys; the higher priority wins, then the later release
+ * @param zxid the transaction that last changed it
+ * @param approved whether the values were reviewed, so that they may be promoted to all clients
+ * @param reviewers the authors and approvers of its drafts
  */
 public record GrayRelease(
         int number,
@@ -35,33 +35,33 @@ public record GrayRelease(
     }
 
     /**
-     * A value for some.
+     * A gray value.
      *
-     * @param value null if the key is not there for those who get this
-     * @param base  the version of the key that was live when the release began, 0 if there was none, and that it is to
-     *              replace; {@link #ANY} if it has not begun yet, or on a server of an earlier release
+     * @param value null if the key is absent for the selected clients
+     * @param base the live version that it replaces, taken when the release started, or 0 if there was none; {@link
+     *     #ANY} if the release has not started or comes from an earlier server version
      */
     public record Item(ConfigKey key, byte @Nullable [] value, int base) {
         public static final int ANY = -1;
 
-        /** Whether everybody has that already. */
+        /** Returns whether this value is already published to all clients. */
         boolean isLive(ConfigTree center) {
             ConfigTree.Entry live = center.get(key);
             return Arrays.equals(value, live == null ? null : live.value());
         }
     }
 
-    /** Whether a client gets one of its keys by this release, unless another counts more. */
+    /** Returns whether the client receives a key from this release, unless another takes precedence. */
     public boolean isFor(ConfigSubscriber who) {
         return items.stream().anyMatch(item -> who.follows(item.key().key())) && audience.has(who, number);
     }
 
-    /** The same for others. */
+    /** Returns a copy with a different audience. */
     GrayRelease to(GrayTargeting others) {
         return new GrayRelease(number, others, priority, author, comment, timeMs, zxid, approved, reviewers, items);
     }
 
-    /** The same as it begins in this tree: each item remembers the version that people see there, and is to replace. */
+    /** Returns this release as started on the tree, with each item based on the key's live version. */
     GrayRelease begun(ConfigTree center, boolean approvedNow) {
         List<Item> seen = items.stream()
                 .map(item -> item.base() != Item.ANY
@@ -72,14 +72,14 @@ public record GrayRelease(
     }
 
     /**
-     * The version that clients are told. It is no version of the key, so nobody can take it for one: whoever publishes
-     * on condition of it is refused.
+     * Returns the version reported to clients. It is never a real key version, so a write that is conditional on it
+     * fails.
      */
     public int version() {
         return DeliveryAck.Refusal.versionByGray(number);
     }
 
-    /** What clients are told who get this value. */
+    /** Returns the change delivered to the selected clients. */
     public KeyChange change(Item item) {
         Revision.Kind kind = item.value() == null ? Revision.Kind.DELETE : Revision.Kind.PUT;
         return new KeyChange(item.key(), new Revision(version(), kind, author, comment, timeMs, zxid, 0), item.value());

@@ -22,17 +22,17 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The gray releases of each namespace as a tree has them, and how they are stored: a line of JSON for each, with a
- * child for each key, which has a line of JSON and, unless the key is to be gone, a line feed and the value. What was
- * read is kept until it changes. Any thread.
+ * Reads and encodes each namespace's gray releases. A release is stored as a line of JSON with one child per key. A
+ * child holds a line of JSON, followed by a line feed and the value unless it is a deletion. Parsed releases are cached
+ * until they change. Thread-safe.
  */
 public final class GrayReleaseStore {
-    /** Below it, the gray releases of each namespace; written by the server alone. */
+    /** The parent of each namespace's gray releases. Only the server writes it. */
     static final String ROOT = NamespaceMetadataWrite.GRAY;
 
     private static final String BELOW = ROOT + "/";
     private static final int FORMAT = 1;
-    /** The one that counts comes first. */
+    /** Orders releases by precedence, highest first. */
     private static final Comparator<GrayRelease> ORDER = Comparator.comparingInt(GrayRelease::priority)
             .thenComparingInt(GrayRelease::number)
             .reversed();
@@ -49,11 +49,11 @@ public final class GrayReleaseStore {
         return path(namespace) + "/" + number;
     }
 
-    /** Namespaces whose gray releases a transaction has changed. */
+    /** Returns the namespaces whose gray releases a transaction changed. */
     public static Set<String> touched(List<Change> changes) {
         Set<String> touched = Set.of();
         for (Change change : changes) {
-            // each change of them also sets the data of their folder
+            // Every change to a gray release also sets the data of its folder.
             String path = change instanceof Change.DataChanged c
                     ? c.path()
                     : change instanceof Change.Created c ? c.path() : "";
@@ -65,13 +65,13 @@ public final class GrayReleaseStore {
         return touched;
     }
 
-    /** The transaction that has changed them last; 0 if there never were any. */
+    /** Returns the zxid of the last change, or 0 if there has never been a gray release. */
     public static long changedAt(DataTree tree, String namespace) {
         ZNode node = tree.node(path(namespace));
         return node == null ? 0 : node.mzxid();
     }
 
-    /** Whether somebody has published something else for that key since the release began. */
+    /** Returns whether a different value has been published for the key since the release started. */
     public static boolean isOutdated(ConfigTree center, GrayRelease release, GrayRelease.Item item) {
         if (item.base() != GrayRelease.Item.ANY) {
             return item.base() != center.liveVersion(item.key());
@@ -81,13 +81,13 @@ public final class GrayReleaseStore {
         return newest != null && node != null && newest.zxid() > node.stat().czxid();
     }
 
-    /** The version of its audience, by which a change says what its author has seen; 0 if it is over. */
+    /** Returns the version of the release's audience, for conditional updates, or 0 if the release has ended. */
     public static int version(DataTree tree, String namespace, int number) {
         return new ConfigTree(tree).changes(path(namespace, number));
     }
 
-    /** The one that counts comes before the others. */
-    @SuppressWarnings("ReferenceEquality") // a node that has not changed is the same object
+    /** Returns the releases in order of precedence. */
+    @SuppressWarnings("ReferenceEquality") // An unchanged znode is the same object.
     public List<GrayRelease> of(DataTree tree, String namespace) {
         ZNode node = tree.node(path(namespace));
         if (node == null) {
@@ -152,7 +152,7 @@ public final class GrayReleaseStore {
                 head.getInteger("base", GrayRelease.Item.ANY));
     }
 
-    /** Number and times are told by the node, the values by its children. */
+    /** Omits the number and times, which the znode supplies, and the values, which are in its children. */
     static byte[] encode(GrayRelease release) {
         JsonObject json = release.audience()
                 .json()

@@ -13,11 +13,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who gets a gray release: those for whom all of this is true.
+ * Selects the clients of a gray release. A client must match every criterion.
  *
- * @param labels    that the client has, with these values
- * @param addresses one of which it has; networks like {@code 10.1.0.0/16} too; empty for any
- * @param percent   of the instances, 1 to 100; with a greater number, the same ones and some more
+ * @param labels the labels and values that the client must have
+ * @param addresses addresses or networks such as {@code 10.1.0.0/16}, one of which must match; empty for any
+ * @param percent the percentage of instances, from 1 to 100; raising it keeps those already selected
  */
 public record GrayTargeting(Map<String, String> labels, List<String> addresses, int percent) {
     public static final int ALL = 100;
@@ -30,7 +30,7 @@ public record GrayTargeting(Map<String, String> labels, List<String> addresses, 
         addresses = List.copyOf(addresses);
     }
 
-    /** As it is stored; what is missing chooses nobody out. */
+    /** Parses the stored form. An absent criterion matches every client. */
     public static GrayTargeting of(JsonObject json) {
         Map<String, String> labels = new HashMap<>();
         json.getJsonObject("labels", new JsonObject())
@@ -40,7 +40,7 @@ public record GrayTargeting(Map<String, String> labels, List<String> addresses, 
         return new GrayTargeting(labels, addresses, json.getInteger("percent", ALL));
     }
 
-    /** How it is stored, and how people are shown it. */
+    /** Returns the form used both for storage and for display. */
     public JsonObject json() {
         JsonObject named = new JsonObject();
         labels.forEach(named::put);
@@ -50,7 +50,7 @@ public record GrayTargeting(Map<String, String> labels, List<String> addresses, 
                 .put("percent", percent);
     }
 
-    /** Why these can't be chosen; null if they can. */
+    /** Returns why the criteria are invalid, or null if they are valid. */
     public @Nullable String problem() {
         if (percent < 1 || percent > ALL) {
             return "percent must be between 1 and 100, but is " + percent;
@@ -66,7 +66,7 @@ public record GrayTargeting(Map<String, String> labels, List<String> addresses, 
                 : null;
     }
 
-    /** @param release whose number makes each release choose other instances */
+    /** @param release the release number, which makes each release select different instances */
     public boolean has(ConfigSubscriber who, int release) {
         return labels.entrySet().stream()
                         .allMatch(label -> label.getValue().equals(who.labels().get(label.getKey())))
@@ -74,7 +74,9 @@ public record GrayTargeting(Map<String, String> labels, List<String> addresses, 
                 && (percent == ALL || place(who, release) < percent);
     }
 
-    /** The same for all connections and keys of one instance, at all servers: from 0 to 99. */
+    /**
+     * Returns a bucket from 0 to 99 that is the same for all of an instance's connections and keys, on every server.
+     */
     private static int place(ConfigSubscriber who, int release) {
         int hash = (release + " " + who.instance()).hashCode();
         hash ^= hash >>> 16;

@@ -31,11 +31,11 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Starts, changes and ends gray releases. The folder of a namespace has the last number as its data, and each change
- * sets that data: so nobody misses one.
+ * Starts, modifies and ends gray releases. A namespace's folder stores the last release number, and every change
+ * rewrites it, so that observers never miss a change.
  */
 public sealed interface GrayWrite extends ConfigWrite {
-    /** Gray releases of a namespace at a time, and keys of each. */
+    /** The maximum number of concurrent gray releases per namespace, and of keys per release. */
     int RELEASES_MAX = 20;
 
     int KEYS_MAX = 1_000;
@@ -46,7 +46,7 @@ public sealed interface GrayWrite extends ConfigWrite {
         return data == null ? 0 : Integer.parseInt(new String(data, StandardCharsets.US_ASCII));
     }
 
-    /** The number that the next gray release of a namespace gets. */
+    /** Returns the namespace's next gray release number. */
     static int next(DataTree tree, String namespace) {
         return last(tree.node(GrayReleaseStore.path(namespace))) + 1;
     }
@@ -55,7 +55,7 @@ public sealed interface GrayWrite extends ConfigWrite {
         return Integer.toString(number).getBytes(StandardCharsets.US_ASCII);
     }
 
-    /** Makes the change known, and fails if there was another one since this tree. */
+    /** Returns a request that signals the change and fails if there has been another since this tree. */
     private static Request change(ConfigTree center, String namespace, int last) {
         ZNode folder = center.tree().node(GrayReleaseStore.path(namespace));
         return folder == null
@@ -87,7 +87,7 @@ public sealed interface GrayWrite extends ConfigWrite {
         }
     }
 
-    /** @param isAsSeen whether nobody has changed that key since somebody looked at it */
+    /** @param isAsSeen tests whether a key is unchanged since the caller read it */
     private static void require(
             ConfigTree center, GrayRelease release, Predicate<GrayRelease.Item> isAsSeen, String what) {
         List<Conflict> conflicts = release.items().stream()
@@ -110,10 +110,10 @@ public sealed interface GrayWrite extends ConfigWrite {
     }
 
     /**
-     * Gives some applications other values.
+     * Starts a gray release.
      *
-     * @param wished its number and times are not used
-     * @param override whether it needs no approval
+     * @param wished the release, whose number and times are ignored
+     * @param override whether to bypass approval
      */
     record Start(String namespace, GrayRelease wished, boolean override) implements GrayWrite {
         @Override
@@ -151,7 +151,7 @@ public sealed interface GrayWrite extends ConfigWrite {
             return new Plan(ops, null, values());
         }
 
-        /** Whoever has made his values from a version that is past would take back what came since. */
+        /** Rejects values based on an outdated version, which would revert later changes. */
         private void requireSeen(ConfigTree center) {
             require(
                     center,
@@ -160,7 +160,7 @@ public sealed interface GrayWrite extends ConfigWrite {
                     "Review the current versions and retry");
         }
 
-        /** They are stored apart from what everybody gets. */
+        /** The values are stored separately from the published ones. */
         private Map<ConfigKey, byte[]> values() {
             Map<ConfigKey, byte[]> values = new HashMap<>();
             for (GrayRelease.Item item : wished.items()) {
@@ -189,9 +189,9 @@ public sealed interface GrayWrite extends ConfigWrite {
     }
 
     /**
-     * Gives it to more applications, or to fewer.
+     * Changes the audience of a gray release.
      *
-     * @param seen the version of its audience that this one replaces; -1 for any
+     * @param seen the expected audience version, or -1 for any
      */
     record Widen(String namespace, int number, GrayTargeting audience, int seen, Consumer<ConfigKey> allowed)
             implements GrayWrite {
@@ -211,7 +211,7 @@ public sealed interface GrayWrite extends ConfigWrite {
         }
     }
 
-    /** Ends it: all have again what is published. */
+    /** Aborts a gray release, returning its clients to the published values. */
     record Abort(String namespace, int number, Consumer<ConfigKey> allowed) implements GrayWrite {
         @Override
         public Plan plan(ConfigTree center) {
@@ -224,10 +224,10 @@ public sealed interface GrayWrite extends ConfigWrite {
     }
 
     /**
-     * What somebody knows who publishes a gray release for everybody.
+     * The state that the caller expects when promoting a gray release.
      *
-     * @param versions of keys that he has seen live, 0 for none; of the others he knows what was live when it began
-     * @param force whether his values replace any others
+     * @param versions the expected live versions (0 for none); other keys must be unchanged since the release started
+     * @param force whether to overwrite any current values
      */
     record Seen(Map<String, Integer> versions, boolean force) {
         public Seen {
@@ -243,10 +243,10 @@ public sealed interface GrayWrite extends ConfigWrite {
     }
 
     /**
-     * Publishes its values for everybody, as one release, and ends it. Where drafts are reviewed, these were approved
-     * already, in place of the values that were live then.
+     * Publishes a gray release's values to all clients as one release, and ends it. In a reviewed namespace, they were
+     * already approved as replacements for the values live at that time.
      *
-     * @param override whether it needs no approval
+     * @param override whether to bypass approval
      */
     record Promote(String namespace, int number, boolean override, Seen seen, Consumer<ConfigKey> allowed)
             implements GrayWrite {
@@ -272,7 +272,7 @@ public sealed interface GrayWrite extends ConfigWrite {
             for (GrayRelease.Item item : release.items()) {
                 boolean live = center.has(item.key());
                 if (live || item.value() != null) {
-                    // it replaces nothing that comes between this plan and its end
+                    // Never overwrite a change made between planning and commit.
                     Condition condition = live ? Condition.version(center.liveVersion(item.key())) : Condition.ABSENT;
                     edits.add(new KeyWrite(item.key(), item.value(), condition));
                 }
@@ -284,10 +284,10 @@ public sealed interface GrayWrite extends ConfigWrite {
     }
 
     /**
-     * Publishes drafts: for everybody, or, if they say who gets them first, as a gray release. What was approved is
-     * just that, so both need the same approval.
+     * Publishes drafts to all clients, or as a gray release if they specify an initial audience. The approval covers
+     * the audience, so both cases need the same approval.
      *
-     * @param note names the author of a gray release, and says why
+     * @param note the author and comment of a gray release
      */
     record GrayDrafts(DraftWrite.Publish publish, Note note) implements ConfigWrite {
         @Override
@@ -306,7 +306,7 @@ public sealed interface GrayWrite extends ConfigWrite {
             return new Plan(plan.requests(), publish.mark(center), plan.beside());
         }
 
-        /** Null if they go to everybody at once. */
+        /** Returns null if the drafts are published to all clients. */
         private @Nullable Start start(ConfigTree center, List<Draft> drafts) {
             String first = drafts.get(0).first();
             for (Draft draft : drafts) {

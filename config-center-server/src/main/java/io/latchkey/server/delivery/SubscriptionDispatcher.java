@@ -25,16 +25,16 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The feeds of one event loop. It tells each the changes of its namespace. Loop only. */
+/** Dispatches each namespace's changes to the feeds of one event loop. Confined to the event loop. */
 public final class SubscriptionDispatcher implements LoopObserver {
-    /** What a loop may have to know of its feeds. */
+    /** Callbacks from the feeds to their event loop. */
     public interface Host {
-        /** There is one feed more: the view must play each transaction at once. */
+        /** Signals a new feed, which requires the view to apply each transaction immediately. */
         default void need() {}
 
         default void release() {}
 
-        /** Called before a client is told of the tree at this zxid. */
+        /** Called before the tree at this zxid is exposed to a client. */
         default void show(long zxid) {}
     }
 
@@ -42,17 +42,17 @@ public final class SubscriptionDispatcher implements LoopObserver {
     private final Host host;
     private final AccessStore access = new AccessStore();
     private AccessPolicy rights = AccessPolicy.OPEN;
-    /** The node of the browsers' sign-ins, as it was when the feeds were checked last. */
+    /** The parent znode of browser sessions at the last permission check. */
     private @Nullable ZNode sessions;
 
     private final Map<String, Set<ChangeSubscription>> feeds = new HashMap<>();
-    /** The server did not serve, or transactions were missed: feeds must catch up from the tree. */
+    /** Set if the server stopped serving or transactions were missed, so that feeds must catch up from the tree. */
     private boolean broken;
 
     /**
-     * Whoever makes this adds it to the view's observers.
+     * The caller must register the hub as an observer of the view.
      *
-     * @param history shared by all loops
+     * @param history the index shared by all event loops
      */
     public SubscriptionDispatcher(Vertx vertx, KeyChangeIndex history, LocalTreeView view, Host host) {
         this(new LoopSource(vertx, history, view), host);
@@ -93,36 +93,38 @@ public final class SubscriptionDispatcher implements LoopObserver {
         if (ofNamespace.isEmpty()) {
             feeds.remove(feed.namespace);
         }
-        feed.fallBehind(); // a catch-up that is under way is no longer needed
+        feed.fallBehind(); // Cancel any catch-up in progress.
         host.release();
     }
 
-    /** Tells all followers that they are alive, and lets those go on that could not before. */
+    /** Sends a heartbeat to all subscribers and resumes stalled feeds. */
     public void beat() {
         boolean serving = source.isServing() && !broken;
         all().forEach(feed -> feed.beat(serving));
     }
 
-    /** Ends all feeds, since the server stops. */
+    /** Ends all feeds at shutdown. */
     public void close() {
         all().forEach(feed -> feed.reader.end());
     }
 
     /**
-     * Waits until the view has all that was committed anywhere. Then the feed can catch up, or has to start afresh.
+     * Waits until the view has all committed transactions, after which the feed either catches up or sends a full
+     * snapshot.
      */
     void syncThenCatchUp(ChangeSubscription feed) {
         source.sync()
                 .onSuccess(tree -> {
-                    if (feeds.getOrDefault(feed.namespace, Set.of()).contains(feed)) { // its client may have left
+                    if (feeds.getOrDefault(feed.namespace, Set.of())
+                            .contains(feed)) { // The client may have disconnected.
                         feed.catchUpAfterSync();
                     }
                 })
-                // the next beat tries again
+                // The next heartbeat retries.
                 .onFailure(failure -> feed.fallBehind());
     }
 
-    /** Checks all feeds if rights have changed, or if somebody has signed in or out. */
+    /** Rechecks all feeds if permissions or browser sessions have changed. */
     private void checkAllRights() {
         DataTree tree = source.tree();
         AccessPolicy now = access.of(tree);
@@ -181,7 +183,7 @@ public final class SubscriptionDispatcher implements LoopObserver {
         return all;
     }
 
-    /** What an event loop of the server has. */
+    /** The source backed by one of the server's event loops. */
     private record LoopSource(Vertx vertx, KeyChangeIndex history, LocalTreeView view) implements FeedSource {
         private static final Logger log = LoggerFactory.getLogger(LoopSource.class);
 
@@ -205,7 +207,7 @@ public final class SubscriptionDispatcher implements LoopObserver {
             return view.sync();
         }
 
-        /** Works on another thread, since it takes long if there are many keys. */
+        /** Runs on a worker thread, because it is slow for many keys. */
         @Override
         public Future<Optional<List<KeyChange>>> missed(DataTree tree, String namespace, long told, int max) {
             ConfigTree center = new ConfigTree(tree);
@@ -215,23 +217,24 @@ public final class SubscriptionDispatcher implements LoopObserver {
         }
     }
 
-    /** What feeds are made of: the tree as one event loop sees it, and what has been changed before. Loop only. */
+    /** The source of a feed: one event loop's view of the tree, and its change history. Confined to the event loop. */
     interface FeedSource {
         DataTree tree();
 
         boolean isServing();
 
-        /** Plays what was committed meanwhile. */
+        /** Applies the transactions committed since the last call. */
         void catchUp();
 
-        /** Waits until the tree has all that was committed anywhere. */
+        /** Waits until the tree has all transactions committed in the cluster. */
         Future<DataTree> sync();
 
         /**
-         * Finds what has happened to a namespace after a transaction.
+         * Finds the changes to a namespace after a transaction.
          *
-         * @param tree the tree up to which the changes are told
-         * @return completed on the loop, as {@link io.latchkey.server.config.KeyChangeIndex#after} has it
+         * @param tree the tree up to which to report changes
+         * @return a future completed on the event loop, with the result of {@link
+         *     io.latchkey.server.config.KeyChangeIndex#after}
          */
         Future<Optional<List<KeyChange>>> missed(DataTree tree, String namespace, long told, int max);
     }

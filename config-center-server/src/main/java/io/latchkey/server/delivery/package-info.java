@@ -1,8 +1,8 @@
 /**
- * Who sees what of the configuration, and has it. Each event loop has a {@link SubscriptionDispatcher}, which tells followers of a
- * namespace what changes, with the values, in the order of the commits: HTTP's event streams and the subscriptions of
- * the client protocol. {@link GrayOverlay} says which values of gray releases are theirs. {@link DeliveryTable} knows what
- * each client has taken or refused, at whichever server; nothing of that is stored.
+ * Change delivery, gray releases and delivery status. Each event loop has a {@link SubscriptionDispatcher}, which
+ * pushes changes and their values in commit order to a namespace's subscribers: HTTP event streams and client protocol
+ * subscriptions. {@link GrayOverlay} selects each subscriber's gray values. {@link DeliveryTable} tracks in memory what
+ * each client on any server has applied or rejected.
  */
 @NullMarked
 package io.latchkey.server.delivery;

@@ -40,8 +40,8 @@ import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves the admin UI, whose files are read from the class path when somebody first asks for one. Only the names found
- * there are served, so no address leads to other files. Any thread.
+ * Serves the admin UI, loading its files from the class path on first request. Only the names found there are served,
+ * so no URL can reach other files. Thread-safe.
  */
 final class AdminUi {
     static final String CONTENT_SECURITY_POLICY = "default-src 'none'; script-src 'self'; style-src 'self'; "
@@ -55,7 +55,7 @@ final class AdminUi {
         this.page = page;
     }
 
-    /** @throws IOException if it is not on the class path */
+    /** @throws IOException if the UI is not on the class path */
     static AdminUi find() throws IOException {
         URL page = AdminUi.class.getClassLoader().getResource(UiFiles.FOLDER + UiFiles.PAGE);
         if (page == null) {
@@ -65,13 +65,13 @@ final class AdminUi {
         return new AdminUi(page);
     }
 
-    /** Answers a request for one of the files; fails it with 404 if there is no such file. */
+    /** Serves a file, or fails the request with 404. */
     void serve(RoutingContext context) {
         UiFiles files = known;
         if (files != null) {
             answer(context, files);
         } else {
-            // of those who ask first at the same time, each reads all, and they read the same
+            // Concurrent first requests each load all files, with identical results.
             context.vertx()
                     .executeBlocking(() -> UiFiles.read(page), false)
                     .onSuccess(read -> {
@@ -113,27 +113,27 @@ final class AdminUi {
     }
 
     /**
-     * The files of the admin UI in memory. Each is at its path, and also behind a prefix that changes with any of them:
-     * there the page asks for them, so that browsers may keep them without asking again.
+     * The admin UI's files in memory. Each is served at its path and also under a content-hash prefix. The page uses
+     * the prefixed paths, so that browsers can cache them without revalidation.
      */
     private static final class UiFiles {
         static final String FOLDER = "admin-ui/";
         static final String PAGE = "index.html";
 
-        /** Begins the prefix; a digest of all files ends it. */
+        /** The start of the prefix, which ends with a digest of all files. */
         private static final String PREFIX = "/as-of-";
 
-        /** Where the page names a file of its own. */
+        /** Matches the page's references to its own files. */
         private static final Pattern NAMED = Pattern.compile("(?<= (?:src|href)=\")(?=[a-z])");
 
-        /** The scripts that begin: of the page, and of its worker. */
+        /** The entry scripts of the page and its worker. */
         private static final List<String> FIRSTS = List.of("js/app.js", "js/stream/worker.js");
 
-        /** How the page asks for style sheets, and for one of them. */
+        /** Match the page's style sheet links, as a group and individually. */
         private static final Pattern STYLES = Pattern.compile("(?:<link rel=\"stylesheet\" href=\"[^\"]+\">\\s*)+");
 
         private static final Pattern STYLE = Pattern.compile("href=\"([^\"]+)\"");
-        /** Beside those that name other files by where they are. */
+        /** Placed next to the style sheets, which refer to other files by relative path. */
         private static final String ALL_STYLES = "css/all.css";
 
         private static final Map<String, String> TYPES = Map.of(
@@ -148,7 +148,7 @@ final class AdminUi {
         private final Map<String, UiFile> byPath;
         private final String prefix;
 
-        /** @param tag for {@code ETag} */
+        /** @param tag the {@code ETag} value */
         record UiFile(String type, String tag, Buffer plain, Buffer zipped) {}
 
         private UiFiles(Map<String, UiFile> byPath, String prefix) {
@@ -157,9 +157,9 @@ final class AdminUi {
         }
 
         /**
-         * Reads all files; blocks.
+         * Reads all files. Blocks.
          *
-         * @param page where it is on the class path, beside the others
+         * @param page the class path location of the page, next to the other files
          */
         static UiFiles read(URL page) throws IOException {
             SortedMap<String, byte[]> bytes = new TreeMap<>();
@@ -222,10 +222,10 @@ final class AdminUi {
             return new UiFiles(Map.copyOf(files), prefix);
         }
 
-        /** Puts together what the page asks for one after the other. */
+        /** Bundles the files that the page would otherwise request sequentially. */
         private static void link(SortedMap<String, byte[]> bytes) {
             if (!bytes.keySet().containsAll(FIRSTS)) {
-                return; // a part of it, in tests
+                return; // Tests use only part of the UI.
             }
             Map<String, String> scripts = new HashMap<>();
             bytes.forEach((name, content) -> {
@@ -237,7 +237,7 @@ final class AdminUi {
                     .forEach((name, linked) -> bytes.put(name, linked.getBytes(StandardCharsets.UTF_8)));
         }
 
-        /** One request for all of them. */
+        /** Combines the style sheets into one request. */
         private static void joinStyles(SortedMap<String, byte[]> bytes) {
             String page = new String(bytes.getOrDefault(PAGE, new byte[0]), StandardCharsets.UTF_8);
             Matcher links = STYLES.matcher(page);
@@ -262,29 +262,29 @@ final class AdminUi {
             return new UiFile(type, tag, Buffer.buffer(bytes), Buffer.buffer(zipped.toByteArray()));
         }
 
-        /** With any prefix: while servers are upgraded, a page of one may ask another. */
+        /** Accepts any prefix, because during a rolling upgrade one server's page may request files from another. */
         @Nullable
         UiFile at(String path) {
             int end = path.startsWith(PREFIX) ? path.indexOf('/', 1) : 0;
             return end < 0 ? null : byPath.get(path.substring(end));
         }
 
-        /** Whether what is there now is there for ever. */
+        /** Returns whether the content at the path is immutable. */
         boolean isFixed(String path) {
             return path.startsWith(prefix);
         }
     }
 
     /**
-     * Puts the modules of the admin UI together, so that a page is a few requests and not a hundred. The sources stay
-     * plain modules that a browser takes as they are. What is loaded at first is one file, and so is what each dynamic
-     * import brings beyond that.
+     * Bundles the admin UI's modules, so that a page needs a few requests instead of a hundred. The sources remain
+     * plain modules that a browser can load directly. The initial modules form one bundle, and each dynamic import's
+     * additional modules form another.
      *
-     * <p>Known are the forms of import and export that our sources use, each at the beginning of a line.
+     * <p>Only the import and export forms that the UI's sources use are supported, each at the start of a line.
      */
     static final class UiModules {
         private static final String OURS = "js/";
-        /** Where modules that are there already are found by those that come later. */
+        /** The registry in which later bundles find the modules that are already loaded. */
         private static final String KNOWN = "$modules";
 
         private static final Pattern IMPORT =
@@ -302,9 +302,9 @@ final class AdminUi {
         }
 
         /**
-         * @param sources by path, those of others included
-         * @param firsts  the scripts that pages and workers begin with
-         * @return the same paths for what is asked for, with all that it needs
+         * @param sources the sources by path, including third-party ones
+         * @param firsts the entry scripts of pages and workers
+         * @return the bundles, under the paths of their entry modules
          */
         static Map<String, String> link(Map<String, String> sources, List<String> firsts) {
             UiModules modules = new UiModules(new TreeMap<>(sources));
@@ -329,7 +329,7 @@ final class AdminUi {
             return source;
         }
 
-        /** A module with all that it imports, each behind what it needs itself. */
+        /** Returns a module and its transitive imports, in dependency order. */
         private Set<String> needs(String path) {
             Set<String> found = new LinkedHashSet<>();
             collect(path, new ArrayList<>(), found);
@@ -356,7 +356,7 @@ final class AdminUi {
             return found.group(2);
         }
 
-        /** The modules that are imported only when somebody needs them, each with those that are there by then. */
+        /** Returns the dynamically imported modules, each with the modules already loaded by then. */
         private Map<String, Set<String>> later(Set<String> begun) {
             Map<String, Set<String>> there = new LinkedHashMap<>();
             Deque<Set<String>> open = new ArrayDeque<>(List.of(begun));
@@ -379,7 +379,7 @@ final class AdminUi {
             return there;
         }
 
-        /** Those of our modules that these import only when somebody needs them. */
+        /** Returns the UI's own modules that these modules import dynamically. */
         private Set<String> laterThan(Set<String> there) {
             Set<String> later = new LinkedHashSet<>();
             for (String path : there) {
@@ -398,7 +398,7 @@ final class AdminUi {
             for (String path : paths) {
                 List<String> names = new ArrayList<>();
                 String text = inside(entry, path, others, names);
-                // the entry may wait for something, as only the outermost can
+                // The entry module may use await, which is allowed only at the top level.
                 pack.append(
                         path.equals(entry) && !exports
                                 ? text
@@ -418,7 +418,7 @@ final class AdminUi {
             return imports.append(pack).toString();
         }
 
-        /** The text of a module with its imports taken from where they are in a pack. */
+        /** Returns a module's source with its imports rewritten for a bundle. */
         private String inside(String entry, String path, Map<String, String> others, List<String> exported) {
             String text = COMMENT.matcher(source(path)).replaceAll("");
             text = IMPORT.matcher(text).replaceAll(found -> {

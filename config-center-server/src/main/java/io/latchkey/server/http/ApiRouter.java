@@ -68,7 +68,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Decides which operation answers which address, on one event loop. */
+/** Routes requests to operations, on one event loop. */
 final class ApiRouter {
     private static final String EVENTS = "/events";
 
@@ -101,7 +101,7 @@ final class ApiRouter {
         this.limiter = new RequestLimiter(loop, output, endpoints);
     }
 
-    /** All operations: what the OpenAPI document describes. */
+    /** Returns all operations in the OpenAPI document. */
     static List<Endpoint> endpoints(HttpLoopContext loop, EventRoutes streams, Buffer openApi) {
         List<Endpoint> endpoints = new ArrayList<>();
         endpoints.addAll(new HealthRoutes(loop).endpoints());
@@ -191,7 +191,7 @@ final class ApiRouter {
         });
     }
 
-    /** HEAD only asks for headers, so no stream is begun. */
+    /** Handles HEAD, which returns only headers and never starts a stream. */
     private static void performHead(RoutingContext context, Endpoint endpoint) {
         if (endpoint.template().endsWith(EVENTS)) {
             context.response()
@@ -237,7 +237,7 @@ final class ApiRouter {
                 : ProblemException.tooLarge("value exceeds the limit of " + limits.valueBytesMax() + " bytes");
     }
 
-    /** An address that no other method has either does not exist. */
+    /** Responds with 404 instead if no other method matches the path. */
     private void methodNotAllowed(RoutingContext context) {
         String path = context.normalizedPath();
         String allowed = endpoints.stream()
@@ -261,11 +261,11 @@ final class ApiRouter {
     }
 
     /**
-     * Refuses requests that web pages of other sites make a browser send. As long as there are no users, everybody who
-     * reaches the port may change everything. The port is on loopback then, but a browser on this machine reaches it
-     * too. A page may have made its own host name point to this machine (DNS rebinding): it is recognized by the Host
-     * header. A page may send a form or a script's request (CSRF): browsers tell it in Sec-Fetch-Site, at least by TLS
-     * and on loopback, and otherwise the Origin header does.
+     * Rejects cross-site browser requests. Until a user exists, any client that reaches the port can change everything.
+     * The port is then bound to loopback, but a local browser can still reach it.
+     *
+     * <p>DNS rebinding is detected from the Host header. CSRF is detected from Sec-Fetch-Site, which browsers send at
+     * least over TLS and on loopback, and otherwise from the Origin header.
      */
     private static final class CrossSiteGuard {
         private static final Pattern LOOPBACK = Pattern.compile("localhost|127(\\.\\d{1,3}){3}|::1");
@@ -276,8 +276,8 @@ final class ApiRouter {
         private final int strictSeconds;
 
         /**
-         * @param open whether nobody has to sign in. Otherwise the Host is not checked: a page under another host name
-         *             has no cookie, so it can't read anything
+         * @param open whether authentication is disabled. Otherwise Host is not checked, because a page on another host
+         *     name has no cookie and cannot read anything
          */
         CrossSiteGuard(HttpConfig config, BooleanSupplier open) {
             this.open = open;
@@ -286,12 +286,12 @@ final class ApiRouter {
             this.address = bare(config.address());
         }
 
-        /** In addresses, one of IPv6 has brackets. */
+        /** Strips the brackets that enclose an IPv6 address in a URL. */
         private static String bare(String host) {
             return host.toLowerCase(Locale.ROOT).replaceAll("^\\[|]$", "");
         }
 
-        /** Lets a request pass or answers it. */
+        /** Passes the request on or rejects it. */
         void check(RoutingContext context) {
             context.response()
                     .putHeader("X-Content-Type-Options", "nosniff")
@@ -323,17 +323,18 @@ final class ApiRouter {
                         + " in the URL, or create a user");
             }
             if (request.method().equals(HttpMethod.GET)) {
-                return null; // changes nothing, and pages of other sites can't read the answer
+                return null; // The request changes nothing, and other sites cannot read the response.
             }
             String site = request.getHeader("Sec-Fetch-Site");
             if ("same-origin".equals(site)) {
-                return null; // the browser compares what it sees: a proxy may have ended TLS, and changed the Host
+                return null; // Trust the browser's comparison, because a proxy may have terminated TLS and changed
+                             // Host.
             }
             if ("cross-site".equals(site) || "same-site".equals(site)) {
                 return ProblemException.forbidden("cross-origin write requests are not allowed");
             }
             String origin = request.getHeader("Origin");
-            String called = request.getHeader("Host"); // HTTP/2 has no Host header
+            String called = request.getHeader("Host"); // HTTP/2 has no Host header.
             String own = (proxies.encrypted(request) ? "https://" : "http://") + (called == null ? authority : called);
             if (origin != null && !origin.equalsIgnoreCase(own)) {
                 return ProblemException.forbidden("cross-origin write from " + origin + " to " + own

@@ -11,9 +11,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /**
- * Tells whoever asks that this server is alive, and whether it is ready, and nothing else. So those who start and stop
- * servers from another machine need neither a user nor a certificate. Belongs to the context that opens it, and closes
- * with it.
+ * Serves only liveness and readiness, so that remote probes need neither a user nor a certificate. Confined to the
+ * context that opens it, and closed with that context.
  */
 public final class HealthPort {
     private static final int CONNECTIONS_MAX = 100;
@@ -27,9 +26,9 @@ public final class HealthPort {
     }
 
     /**
-     * Listens at all addresses of this machine.
+     * Listens on all interfaces.
      *
-     * @param ready asked on the loop of the calling context
+     * @param ready called on the event loop of the calling context
      */
     public static Future<HttpServer> open(Vertx vertx, int port, BooleanSupplier ready) {
         HealthPort health = new HealthPort(ready);
@@ -41,7 +40,7 @@ public final class HealthPort {
                 .listen(port, "0.0.0.0")
                 .onSuccess(server -> {
                     AcceptedConnections accepted = AcceptedConnections.of(vertx);
-                    if (accepted != null) { // who says nothing has a file descriptor too
+                    if (accepted != null) { // A silent connection also holds a file descriptor.
                         accepted.guard(server.actualPort(), connection -> true);
                     }
                 });

@@ -43,7 +43,7 @@ import java.util.function.BooleanSupplier;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
-/** The HTTP server: API, event streams, admin UI, health. Any thread may use it. */
+/** The HTTP server for the API, event streams, the admin UI and health checks. Thread-safe. */
 public final class HttpApi {
     private static final String OPEN_API = "openapi.yaml";
 
@@ -58,9 +58,9 @@ public final class HttpApi {
     }
 
     /**
-     * Starts to serve.
+     * Starts the server.
      *
-     * @return fails if the port is busy or not allowed
+     * @return a future that fails if the port is busy or not permitted
      */
     public static Future<HttpApi> start(Vertx vertx, HttpConfig config, HttpDependencies dependencies) {
         MemoryLedger ledger = dependencies.ledger();
@@ -89,7 +89,7 @@ public final class HttpApi {
                 .onSuccess(api -> watchConnections(vertx, shared));
     }
 
-    /** Counts silent ones too, and looks at the first byte of all, if Vert.x shows them. */
+    /** Counts all connections, including silent ones, and inspects their first byte, if Vert.x exposes them. */
     private static void watchConnections(Vertx vertx, HttpContext shared) {
         HttpConfig config = shared.config();
         AcceptedConnections connections = AcceptedConnections.of(vertx);
@@ -121,37 +121,37 @@ public final class HttpApi {
         }
     }
 
-    /** The port that is served. */
+    /** Returns the bound port. */
     public int port() {
         return shared.port().actual();
     }
 
-    /** The port of Nacos' clients that speak gRPC; 0 if they are not served. */
+    /** Returns the gRPC port for Nacos clients, or 0 if it is disabled. */
     public int nacosPort() {
         return shared.nacosPort().actual();
     }
 
-    /** Ends event streams, closes connections and frees the port. */
+    /** Ends event streams, closes connections and releases the port. */
     public Future<Void> close() {
         return vertx.undeploy(deployment);
     }
 
-    /** Tells those who use {@code http://} where {@code https://} is right, or the other way round. Any thread. */
+    /** Responds to clients that use {@code http://} on an {@code https://} port or vice versa. Thread-safe. */
     static final class OtherScheme implements TlsDetectionHandler.Stranger {
         private final RateLimitedLogger refusals = new RateLimitedLogger(OtherScheme.class);
         private final Context context;
         private final boolean tls;
 
         /**
-         * @param context on which the log is written
-         * @param tls whether the port speaks TLS
+         * @param context the context on which to log
+         * @param tls whether the port uses TLS
          */
         OtherScheme(Context context, boolean tls) {
             this.context = context;
             this.tls = tls;
         }
 
-        /** Clients that speak TLS can't read the answer, but say by themselves that it is no TLS. */
+        /** TLS clients cannot read the response, but report the missing TLS themselves. */
         @Override
         public byte[] comes(Channel from, boolean text) {
             String line = from.remoteAddress()
@@ -163,7 +163,7 @@ public final class HttpApi {
             return text || !tls ? answer() : new byte[0];
         }
 
-        /** Where the client has connected to, as it should have written it. */
+        /** Returns the URL that the client should have used. */
         private String address(Channel from) {
             String scheme = tls ? "https://" : "http://";
             if (!(from.localAddress() instanceof InetSocketAddress here)) {
@@ -187,16 +187,13 @@ public final class HttpApi {
         }
     }
 
-    /**
-     * One event loop that serves HTTP: a view of the tree, the operations, and the connections that this loop has
-     * accepted.
-     */
+    /** One HTTP event loop, with its view of the tree, its operations and its connections. */
     private static final class HttpVerticle extends VerticleBase {
-        /** Room for a key of 4096 characters, each of three bytes and percent-encoded, and for the rest of the line. */
+        /** Fits a key of 4,096 three-byte, percent-encoded characters, plus the rest of the request line. */
         private static final int FIRST_LINE_BYTES_MAX = 40_000;
 
         private static final int HEADERS_BYTES_MAX = 16_384;
-        /** With HTTP/2; a client that needs more opens another connection. */
+        /** The HTTP/2 limit. A client that needs more opens another connection. */
         private static final int STREAMS_PER_CONNECTION = 100;
 
         private final RateLimitedLogger refusals = new RateLimitedLogger(HttpVerticle.class);
@@ -222,8 +219,8 @@ public final class HttpApi {
         }
 
         /**
-         * Without users, a server may only serve its own machine. A server that has just joined first has to learn from
-         * the others whether there are users.
+         * Without users, a server may serve only its own host. A newly joined server must first learn from its peers
+         * whether users exist.
          */
         private Future<Void> mayListen(LocalTreeView attached, HttpReadTracker reads) {
             if (PeerAddress.loopback(shared.config().address())) {
@@ -278,7 +275,7 @@ public final class HttpApi {
                     .compose(bound -> others.open());
         }
 
-        /** Others than those that TLS has refused have only gone. */
+        /** Reports TLS failures. Other failures are ordinary disconnects. */
         private void broken(Throwable failure) {
             if (failure instanceof SSLException) {
                 refusals.warn(
@@ -308,13 +305,12 @@ public final class HttpApi {
     }
 
     /**
-     * What the event loops of one HTTP server have in common.
+     * The state shared by the event loops of one HTTP server.
      *
-     * @param openApi the API's description, as it is served
-     *
-     * @param shown newest zxid that any client was told of
-     * @param otherClients those of other configuration centers
-     * @param port where HTTP is served
+     * @param openApi the API description as served
+     * @param shown the highest zxid exposed to any client
+     * @param otherClients the adapters for clients of other configuration centers
+     * @param port the HTTP port
      * @param nacosPort see {@link io.latchkey.server.http.support.CompatConfig}
      */
     record HttpContext(

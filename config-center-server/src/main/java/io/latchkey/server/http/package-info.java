@@ -1,4 +1,4 @@
-/** The HTTP API and the admin UI: which address leads to which operation. Each subject has a package below this. */
+/** Routing for the HTTP API and the admin UI. Each subject area has a subpackage. */
 @NullMarked
 package io.latchkey.server.http;
 

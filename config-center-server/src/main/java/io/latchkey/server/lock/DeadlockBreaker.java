@@ -26,13 +26,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Ends deadlocks if one of the sessions has agreed that its wait may fail. The name of its entry says so, as in
- * {@code _c_UUID-victim-lock-0000000042}. If several have agreed, the one that has waited shortest fails. One
- * transaction deletes the entry and stores the reason, which the client finds by its token. Only the leader does this.
- * Belongs to one event loop.
+ * Breaks a deadlock if one of its sessions has agreed that its wait may be aborted. The entry's name signals this, as
+ * in {@code _c_UUID-victim-lock-0000000042}. Among several candidates, the most recent wait is aborted. One transaction
+ * deletes the entry and stores the reason, which the client looks up by its fencing token. Runs only on the leader.
+ * Confined to one event loop.
  */
 final class DeadlockBreaker {
-    /** The node whose children are the reasons, each named by the token of the deleted entry. */
+    /** The parent of the reasons, each named by the deleted entry's fencing token. */
     static final String PATH = ReservedPath.DEADLOCKS;
 
     private static final Logger log = LoggerFactory.getLogger(DeadlockBreaker.class);
@@ -41,14 +41,14 @@ final class DeadlockBreaker {
             Pattern.compile("_c_[0-9a-f-]{36}-(delay\\d{1,5}-)?" + EntryName.VICTIM + ".*");
 
     private final LocalTreeView view;
-    /** Tokens of entries whose deletion is under way. */
+    /** The fencing tokens of entries whose deletion is in flight. */
     private final Set<Long> going = new HashSet<>();
 
     DeadlockBreaker(LocalTreeView view) {
         this.view = view;
     }
 
-    /** Ends those of these deadlocks that may be ended, unless that is already under way. */
+    /** Breaks the deadlocks that have a victim, unless that is already in progress. */
     void end(List<Deadlock> deadlocks) {
         if (!view.state().serving() || view.state().role() != Role.LEADING) {
             return;
@@ -74,13 +74,13 @@ final class DeadlockBreaker {
         ZNode node = tree.node(entry);
         if (node == null || node.czxid() != victim.token()) {
             going.remove(victim.token());
-            return; // the entry has gone by itself
+            return; // The entry is already gone.
         }
         byte[] reason = deadlock.describe().getBytes(StandardCharsets.UTF_8);
         Request.Create record = new Request.Create(reasonPath(node.czxid()), reason, READ_ONLY, CreateMode.PERSISTENT);
         Request deletion = ForcedReleases.deletion(tree, entry, node, record);
         view.submit(Submission.ofServer(deletion)).onComplete(done -> {
-            // if this failed, the deadlock still exists at the next look, which tries again
+            // If this failed, the next check finds the deadlock again and retries.
             going.remove(victim.token());
             if (done.succeeded() && done.result().tree().node(entry) == null) {
                 log.warn(
@@ -92,8 +92,8 @@ final class DeadlockBreaker {
     }
 
     /**
-     * Where the client finds the reason why the entry with this token was deleted. All names have the same length, so
-     * they sort by age.
+     * Returns the path of the reason for deleting the entry with this token. All names have the same length, so they
+     * sort by age.
      */
     static String reasonPath(long token) {
         return String.format(Locale.ROOT, "%s/%020d", PATH, token);

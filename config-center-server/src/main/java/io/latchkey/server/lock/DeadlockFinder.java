@@ -111,7 +111,7 @@ final class DeadlockFinder {
             ZNode node = parent.child(name);
             EntryName parsed = EntryName.parse(name);
             if (node == null || parsed == null || node.owner() == 0) {
-                continue; // an entry without a session cannot be waiting
+                continue; // An entry without a session cannot be waiting.
             }
             Entry entry = new Entry(node.owner(), node.czxid(), queue.isGranted(name));
             if (entry.holds()) {

@@ -26,36 +26,38 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes entries in queues away from their owners, and records who did it and why. One transaction makes the deletion
- * and its record, so there is never one without the other. The newest {@link #KEPT_MAX} records are kept, in the tree,
- * where every server has them. One event loop's own.
+ * Force-releases lock queue entries and records who did so and why. The deletion and its record are one transaction.
+ * The latest {@link #KEPT_MAX} records are retained in the replicated tree. Confined to one event loop.
  */
 public record ForcedReleases(LocalTreeView view) {
-    /** The node whose children are the records. */
+    /** The parent znode of the records. */
     public static final String PATH = ReservedPath.FORCED_RELEASES;
 
-    /** How the paths of the records begin. */
+    /** The path prefix of the records. */
     static final String BELOW = PATH + "/";
-    /** How many records of each kind are kept. */
+    /** The number of records retained per kind. */
     public static final int KEPT_MAX = 1_000;
 
     private static final Logger log = LoggerFactory.getLogger(ForcedReleases.class);
     private static final List<Acl> READ_ONLY = List.of(new Acl(Acl.READ, Id.ANYONE));
-    /** How often to try, at most. It is tried again when another forced release, or the holder, was faster. */
+    /**
+     * The maximum number of attempts. An attempt is retried after a concurrent forced release or an update by the
+     * holder.
+     */
     private static final int ROUNDS_MAX = 20;
 
     /**
-     * Which entry to take away, who wants that, and why.
+     * A request to force-release an entry.
      *
-     * @param path of the lock
-     * @param entry name of the node
-     * @param token its czxid, the fencing token if it holds the lock: nothing happens if another entry has its name
-     * @param author who wants it, as this person says
-     * @param from the address from which the request came
+     * @param path the lock's path
+     * @param entry the entry's znode name
+     * @param token the entry's czxid, which is its fencing token; a different entry with the same name is left alone
+     * @param author the requester's declared name
+     * @param from the requester's address
      */
     public record Order(String path, String entry, long token, String author, String from, String reason) {}
 
-    /** There is no such entry: it was given back, was lost, or never existed. */
+    /** Thrown if the entry was released, was lost or never existed. */
     public static final class NoSuchEntry extends RuntimeException {
         private static final long serialVersionUID = 1;
 
@@ -65,11 +67,12 @@ public record ForcedReleases(LocalTreeView view) {
     }
 
     /**
-     * Takes the entry away.
+     * Force-releases the entry.
      *
-     * @param caller in whose name this is done; must be trusted
-     * @return completed on the loop; fails with {@link NoSuchEntry}, {@link io.latchkey.server.replica.NotServingException}, {@link
-     *     io.latchkey.server.replica.ReadOnlyException} or {@link io.latchkey.server.replica.OverloadedException}
+     * @param caller the requester; must be trusted
+     * @return a future completed on the event loop; fails with {@link NoSuchEntry}, {@link
+     *     io.latchkey.server.replica.NotServingException}, {@link io.latchkey.server.replica.ReadOnlyException} or
+     *     {@link io.latchkey.server.replica.OverloadedException}
      */
     public Future<ForcedRelease.Done> perform(Order order, Caller caller) {
         TraceLogContext trace = TraceLogContext.current();
@@ -82,7 +85,7 @@ public record ForcedReleases(LocalTreeView view) {
         boolean possible = order.entry().indexOf('/') < 0 && EntryName.parse(order.entry()) != null;
         ZNode node = possible ? tree.node(entry) : null;
         if (node == null || node.czxid() != order.token()) {
-            // this server may lag behind the one that has shown the entry
+            // This server may lag behind the one that listed the entry.
             return round > 1
                     ? Future.failedFuture(new NoSuchEntry("the entry with fencing token " + order.token()
                             + " is no longer in the queue of " + order.path() + "; nothing was changed"))
@@ -108,7 +111,7 @@ public record ForcedReleases(LocalTreeView view) {
                 });
     }
 
-    /** Deletes an entry and records why, next to the newest records of its kind. */
+    /** Returns a request that deletes an entry and adds the record to those of its kind. */
     static Request deletion(DataTree tree, String entry, ZNode node, Request.Create record) {
         String folder = ZPath.parent(record.path());
         List<Request> ops = new ArrayList<>();
@@ -138,12 +141,12 @@ public record ForcedReleases(LocalTreeView view) {
                 printable(record.order().reason()));
     }
 
-    /** Makes text of others fit for the log: it must not begin a new line there. */
+    /** Sanitizes untrusted text so that it cannot start a new log line. */
     static String printable(String text) {
         return text.replaceAll("[\\p{Cntrl}\\p{Cf}\\u2028\\u2029]", " ");
     }
 
-    /** The newest records first. Any thread. */
+    /** Returns the records, newest first. Thread-safe. */
     public static List<ForcedRelease.Done> newest(DataTree tree, int limit) {
         List<String> names = names(tree, PATH);
         Collections.reverse(names);
@@ -159,7 +162,7 @@ public record ForcedReleases(LocalTreeView view) {
         return records;
     }
 
-    /** The names of all records, the oldest first. */
+    /** Returns the names of all records, oldest first. */
     private static List<String> names(DataTree tree, String folder) {
         ZNode parent = tree.node(folder);
         List<String> names = parent == null ? new ArrayList<>() : new ArrayList<>(parent.childNames());
@@ -168,14 +171,14 @@ public record ForcedReleases(LocalTreeView view) {
     }
 
     /**
-     * The record of an entry in a lock's queue that was taken away from its owner.
+     * The record of a force-released entry.
      *
-     * @param session that it belonged to
-     * @param owner what the client said of itself
-     * @param held whether it held the lock, as far as this server could see
+     * @param session the session that owned the entry
+     * @param owner the client's self-description
+     * @param held whether the entry held the lock, as far as this server knew
      */
     public record ForcedRelease(Order order, long session, String owner, boolean held) {
-        /** A forced release and when it was: {@code zxid} and {@code timeMs} belong to the transaction that did it. */
+        /** A committed forced release, with the {@code zxid} and {@code timeMs} of its transaction. */
         public record Done(ForcedRelease what, long zxid, long timeMs) {}
 
         byte[] encode() {
@@ -193,7 +196,7 @@ public record ForcedReleases(LocalTreeView view) {
                     .getBytes();
         }
 
-        /** Null if this is no such record. Only the server writes there, but it may be a server of a later version. */
+        /** Returns null if the bytes are not a recognized record, which a later server version may have written. */
         static @Nullable ForcedRelease decode(byte @Nullable [] bytes) {
             if (bytes == null) {
                 return null;

@@ -9,40 +9,40 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Finds queues in which entries of kazoo stand among others. kazoo heeds only its own kinds unless it is told of more,
- * so two clients may take themselves for the holder.
+ * Detects queues that mix kazoo's entries with those of other clients. By default kazoo recognizes only its own
+ * entries, so two clients may both consider themselves the holder.
  */
 public final class KazooConflictDetector {
     private static final int LOOKED_MAX = 100;
     private static final int TOLD_MAX = 1_000;
-    /** All kinds of kazoo's entries have this before the number. */
+    /** Precedes the sequence number in all of kazoo's entry names. */
     private static final String MARK = "lock__";
 
     private static final Pattern KAZOOS = Pattern.compile(".*__r?lock__(\\d{10}|-\\d{9,10})");
 
     private final Set<String> told = new HashSet<>();
 
-    /** Whether these names of entries are of both sorts. */
+    /** Returns whether the names include both kazoo and other entries. */
     public static boolean isMixed(Collection<String> names) {
         long kazoos = names.stream().filter(KazooConflictDetector::isKazoos).count();
         return kazoos > 0 && kazoos < names.size();
     }
 
-    /** Whether kazoo has made this entry; its name, or its path. */
+    /** Returns whether kazoo created the entry, given its name or path. */
     public static boolean isKazoos(String entry) {
         return entry.contains(MARK) && KAZOOS.matcher(entry).matches();
     }
 
-    /** Whether kazoo is among the first who hold the lock or wait for it. */
+    /** Returns whether kazoo is among the first holders or waiters. */
     public static boolean hasKazoos(EntryQueue queue) {
         return queue.first(LOOKED_MAX).stream().anyMatch(KazooConflictDetector::isKazoos);
     }
 
     /**
-     * Those that it has not returned before. A kazoo that was told of the others does right in such a queue, so once is
-     * enough.
+     * Returns the mixed queues not reported before. Reporting once suffices, because a properly configured kazoo
+     * handles such a queue correctly.
      *
-     * @param contended the queues in which somebody waits: no other can be mixed
+     * @param contended the queues with waiters; no other queue can be mixed
      */
     List<String> fresh(DataTree tree, Set<String> contended) {
         if (told.size() >= TOLD_MAX) {

@@ -8,21 +8,21 @@ import java.util.Base64;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What proves a lease: a session and its password. Everybody who has these may use the lease, on any server. The array
- * is never changed.
+ * The credentials of a lease: a session and its password. Any client that has them can use the lease on any server. The
+ * array is never modified.
  */
 public record LeaseCredentials(long sessionId, byte[] password) {
     private static final int PASSWORD_BYTES = 16;
     private static final int BYTES = Long.BYTES + PASSWORD_BYTES;
 
-    /** The text that clients get: 32 characters that can stand in an address as they are. */
+    /** Returns the 32-character, URL-safe form given to clients. */
     public String encode() {
         byte[] bytes =
                 ByteBuffer.allocate(BYTES).putLong(sessionId).put(password).array();
         return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
     }
 
-    /** Null if the text is not valid. */
+    /** Returns null if the text is invalid. */
     public static @Nullable LeaseCredentials decode(String text) {
         byte[] bytes;
         try {
@@ -40,7 +40,7 @@ public record LeaseCredentials(long sessionId, byte[] password) {
         return new LeaseCredentials(sessionId, password);
     }
 
-    /** The session that these credentials prove; null if it has ended, or has another password. */
+    /** Returns the session, or null if it has ended or has a different password. */
     public @Nullable Session in(DataTree tree) {
         Session session = tree.session(sessionId);
         return session != null && MessageDigest.isEqual(session.password(), password) ? session : null;

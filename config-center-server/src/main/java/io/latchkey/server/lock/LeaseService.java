@@ -4,13 +4,13 @@ import io.latchkey.server.replica.SessionIds;
 import java.util.concurrent.Semaphore;
 
 /**
- * What one server grants to clients of the HTTP API that want locks. Any thread.
+ * Issues leases to HTTP lock clients and holds one server's limits for them. Thread-safe.
  *
- * @param ttlMsMin shortest time that a lease may be silent
- * @param ttlMsMax longest time that a lease may be silent
- * @param waitsMax requests for locks that may be under way at a time; they include those whose client has gone and
- *     whose entry is still kept
- * @param freeWaits how many more of them there may be now
+ * @param ttlMsMin the minimum lease TTL
+ * @param ttlMsMax the maximum lease TTL
+ * @param waitsMax the maximum number of concurrent lock requests, including those whose entry is retained after a
+ *     disconnect
+ * @param freeWaits the remaining permits
  */
 public record LeaseService(SessionIds ids, int ttlMsMin, int ttlMsMax, int waitsMax, Semaphore freeWaits) {
 
@@ -18,7 +18,7 @@ public record LeaseService(SessionIds ids, int ttlMsMin, int ttlMsMax, int waits
         this(ids, ttlMsMin, ttlMsMax, waitsMax, new Semaphore(waitsMax));
     }
 
-    /** Credentials for a new lease. */
+    /** Returns credentials for a new lease. */
     public LeaseCredentials next() {
         return new LeaseCredentials(ids.newId(), ids.newPassword());
     }

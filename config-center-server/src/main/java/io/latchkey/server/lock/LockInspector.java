@@ -18,47 +18,47 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the queues of locks in a tree: those of our own client, and those of all clients that name their entries as
- * Curator does. It changes nothing, so any thread may use it.
+ * Reads the lock queues in a tree: those of the Latchkey client and of any client that names its entries as Curator
+ * does. Read-only and thread-safe.
  */
 public final class LockInspector {
-    /** The path under which our own client keeps locks. */
+    /** The root of the Latchkey client's locks. */
     public static final String LOCKS = "/locks/";
-    /** The path under which our own client keeps elections. */
+    /** The root of the Latchkey client's elections. */
     public static final String ELECTIONS = "/elections/";
 
-    /** How many queues are looked at, so that this does not hold up an event loop for long. */
+    /** The maximum number of queues examined, to avoid stalling an event loop. */
     private static final int LOOKED_MAX = 200_000;
 
     private static final int OWNER_BYTES_MAX = 200;
 
     private LockInspector() {}
 
-    /** Which queues come first. */
+    /** The sort order of queues. */
     public enum Order {
-        /** By path, but locks before elections before all others. */
+        /** Locks, then elections, then other queues, each by path. */
         NAME,
-        /** The longest queues first. */
+        /** Longest queue first. */
         WAITING
     }
 
     /**
-     * What was found.
+     * The result of a listing.
      *
-     * @param queues the queues that come first in the given order
-     * @param total the number of all queues that are in use
-     * @param complete false if not all were looked at, so that others might come first
+     * @param queues the first queues in the requested order
+     * @param total the number of queues in use
+     * @param complete false if not all queues were examined, so that others might rank higher
      */
     public record Found(List<LockQueue> queues, int total, boolean complete) {}
 
     private record Candidate(String path, Kind kind, int size) {}
 
     /**
-     * Looks at all locks that are in use.
+     * Lists the locks in use.
      *
-     * @param queuesMax how many queues to return at most; 1 or more
-     * @param entriesMax how many holders, and how many who wait, to return of each queue at most
-     * @param seen whether the caller may see the queue with this path; others are not even counted
+     * @param queuesMax the maximum number of queues, at least 1
+     * @param entriesMax the maximum number of holders, and of waiters, per queue
+     * @param seen tests whether the caller may see a queue; hidden queues are not counted
      */
     public static Found of(DataTree tree, Order order, int queuesMax, int entriesMax, Predicate<String> seen) {
         Comparator<Candidate> byName = Comparator.comparing(Candidate::kind).thenComparing(Candidate::path);
@@ -89,9 +89,9 @@ public final class LockInspector {
     }
 
     /**
-     * One lock.
+     * Returns one lock.
      *
-     * @return null if nobody holds it or waits for it
+     * @return null if it has no holders or waiters
      */
     public static @Nullable LockQueue at(DataTree tree, String path, int entriesMax) {
         return tree.queue(path).size() == 0 ? null : describe(tree, path, entriesMax);
@@ -100,7 +100,7 @@ public final class LockInspector {
     private static LockQueue describe(DataTree tree, String path, int entriesMax) {
         EntryQueue queue = tree.queue(path);
         int held = queue.grantedCount();
-        // even if many share the lock, some of those who wait are returned too
+        // Include some waiters even if many readers share the lock.
         List<String> names = queue.first(entriesMax + Math.max(held, 1));
         ZNode parent = tree.node(path);
         List<Entry> holders = new ArrayList<>();
@@ -116,7 +116,7 @@ public final class LockInspector {
                 path, name(path), kind(path), List.copyOf(holders), held, List.copyOf(waiting), queue.size() - held);
     }
 
-    /** One entry in the queue of any lock. */
+    /** Describes one entry of a lock queue. */
     public static Entry entry(String name, ZNode node) {
         Mode mode = node.kind() == NodeKind.TOMBSTONE ? Mode.DELAY : mode(name);
         return new Entry(name, mode, node.owner(), node.czxid(), node.stat().ctime(), owner(node));
@@ -142,7 +142,7 @@ public final class LockInspector {
         return path.startsWith(ELECTIONS) ? Kind.ELECTION : Kind.OTHER;
     }
 
-    /** The name by which people know the lock at that path. */
+    /** Returns the display name of the lock at the path. */
     public static String name(String path) {
         return switch (kind(path)) {
             case LOCK -> path.substring(LOCKS.length());

@@ -20,20 +20,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Watches over all locks of the tree on a thread of its own, a few times a second. To look for deadlocks among many
- * locks takes longer than an event loop may be held up. Any thread may read the last results.
+ * Monitors all locks a few times per second on a dedicated thread, because deadlock detection over many locks is too
+ * slow for an event loop. Any thread may read the latest results.
  */
 public final class LockMonitor extends VerticleBase {
     private static final Logger LOG = LoggerFactory.getLogger(LockMonitor.class);
 
     /**
-     * The time between two looks. It is short compared with the second within which people should see changes, and long
-     * compared with the cost of a look.
+     * The check interval: short relative to the one second within which users should see changes, and long relative to
+     * the cost of a check.
      */
     static final long LOOK_MS = 250;
 
     private static final int SEARCH_SHARE = 20;
-    /** The longest pause after a search. A search may have taken long only because the machine was busy. */
+    /** The maximum pause after a search, which may have been slow only because the host was busy. */
     private static final long PAUSE_NANOS_MAX = 2_000_000_000;
 
     private final ZabServer engine;
@@ -42,25 +42,25 @@ public final class LockMonitor extends VerticleBase {
     private final KazooConflictDetector mixed = new KazooConflictDetector();
     private volatile LockStats figures = LockStats.NONE;
     private volatile long changes;
-    /** Since when no transaction was missed, in ms since 1970; 0 before the first. */
+    /** The time since which no transaction was missed, in epoch milliseconds, or 0 before the first. */
     private volatile long knownSinceMs;
 
     private volatile DeadlockRegistry.State deadlocked = DeadlockRegistry.State.NONE;
-    /** The state of the waits at the last search, and what it found. */
+    /** The state of the waits at the last search, and its result. */
     private long lookedAt = -1;
 
     private List<Deadlock> cycles = List.of();
     private long nextSearchNanos = System.nanoTime();
     private @Nullable LocalTreeView view;
     private long timer;
-    /** Transactions may have been missed, so the tracker has to start anew. */
+    /** Set if transactions may have been missed, so that the tracker must be reset. */
     private boolean broken = true;
 
     private LockMonitor(ZabServer engine) {
         this.engine = engine;
     }
 
-    /** Watches until {@code vertx} closes. */
+    /** Monitors locks until {@code vertx} closes. */
     public static Future<LockMonitor> start(Vertx vertx, ZabServer engine) {
         LockMonitor made = new LockMonitor(engine);
         DeploymentOptions ownThread = new DeploymentOptions()
@@ -88,7 +88,7 @@ public final class LockMonitor extends VerticleBase {
         if (view != null) {
             view.detach();
         }
-        // its thread ends with it, and must not find work then
+        // The thread ends with this verticle and must have no work left.
         Promise<Void> idle = Promise.promise();
         context.runOnContext(ignored -> idle.complete());
         return idle.future();
@@ -112,7 +112,7 @@ public final class LockMonitor extends VerticleBase {
         }
     }
 
-    /** Searches only when something has changed. After a long search it pauses first. */
+    /** Searches only if something has changed, and pauses after a slow search. */
     private void search(LocalTreeView attached) {
         long begun = System.nanoTime();
         if (tracker.waits.changes() == lookedAt || begun - nextSearchNanos < 0) {
@@ -130,33 +130,39 @@ public final class LockMonitor extends VerticleBase {
         nextSearchNanos = begun + Math.min(SEARCH_SHARE * took, PAUSE_NANOS_MAX);
     }
 
-    /** Deadlocks as of the last look. Any thread. */
+    /** Returns the deadlocks as of the last check. Thread-safe. */
     public DeadlockRegistry.State deadlocks() {
         return deadlocked;
     }
 
-    /** A number that rises when anybody asks for a lock, gets it, or gives it up; as of the last look. Any thread. */
+    /**
+     * Returns a counter that increases whenever a lock is requested, granted or released, as of the last check.
+     * Thread-safe.
+     */
     public long changes() {
         return changes;
     }
 
-    /** Since when this server sees who gets a lock, in ms since 1970 by its clock; 0 if it does not yet. Any thread. */
+    /**
+     * Returns the time since which this server has observed grants, in epoch milliseconds on its own clock, or 0 if it
+     * has not started. Thread-safe.
+     */
     public long knownSinceMs() {
         return knownSinceMs;
     }
 
-    /** Figures as of the last look, at most some hundred milliseconds ago. Any thread. */
+    /** Returns the metrics as of the last check, at most a few hundred milliseconds ago. Thread-safe. */
     public LockStats figures() {
         return figures;
     }
 
     /**
-     * Since when an entry that holds its lock has held it. Any thread.
+     * Returns when a holder was granted its lock. Thread-safe.
      *
-     * @param entry its path
-     * @param czxid of its node
-     * @param ctimeMs of its node
-     * @return ms since 1970 by the leader's clock; null if this server has not seen the grant
+     * @param entry the entry's path
+     * @param czxid the entry's czxid
+     * @param ctimeMs the entry's creation time
+     * @return epoch milliseconds on the leader's clock, or null if this server did not observe the grant
      */
     public @Nullable Long grantedMs(String entry, long czxid, long ctimeMs) {
         return tracker.grantedMs(entry, czxid, ctimeMs);

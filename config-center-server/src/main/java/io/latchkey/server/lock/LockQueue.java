@@ -3,43 +3,43 @@ package io.latchkey.server.lock;
 import java.util.List;
 
 /**
- * Who holds a lock and who waits for it.
+ * The holders and waiters of a lock.
  *
- * @param path of the node whose children are the queue; identifies the lock
- * @param name for people: the path without the root of this kind of locks
- * @param kind what the queue decides
- * @param holders in the order of granting; at most as many as were asked for
- * @param held how many hold it: more than one only if they are readers
- * @param queue those who wait, in the order of granting; at most as many as were asked for
- * @param waiting how many wait
+ * @param path the parent znode of the queue, which identifies the lock
+ * @param name the display name: the path without the root for its kind
+ * @param kind the purpose of the queue
+ * @param holders the holders in grant order, up to the requested limit
+ * @param held the number of holders, which exceeds one only for readers
+ * @param queue the waiters in grant order, up to the requested limit
+ * @param waiting the number of waiters
  */
 public record LockQueue(
         String path, String name, Kind kind, List<Entry> holders, int held, List<Entry> queue, int waiting) {
-    /** What a queue decides. */
+    /** The purpose of a queue. */
     public enum Kind {
         LOCK,
         ELECTION,
-        /** A queue elsewhere in the tree, such as the queue of a Curator recipe under a path of the application. */
+        /** A queue elsewhere in the tree, such as that of a Curator recipe under an application's path. */
         OTHER
     }
 
-    /** Whether others may hold the lock at the same time. */
+    /** Whether other clients may hold the lock at the same time. */
     public enum Mode {
         MUTEX,
         READER,
         WRITER,
-        /** The tombstone of a holder that was lost: it keeps the lock from everybody for a while. */
+        /** The tombstone of a lost holder, which blocks the lock for the lock-delay. */
         DELAY
     }
 
     /**
-     * One entry in a queue.
+     * A queue entry.
      *
-     * @param name name of its node
-     * @param session that the entry belongs to; 0 if it belongs to none
-     * @param token zxid of the transaction that made the entry: the fencing token once it is granted
-     * @param sinceMs when the entry was made, in ms since 1970 by the clock of the leader at that time
-     * @param owner what the client says of itself; may be empty
+     * @param name the znode name
+     * @param session the owning session, or 0 for none
+     * @param token the zxid that created the entry, which is the fencing token once it is granted
+     * @param sinceMs the creation time on the leader's clock, in epoch milliseconds
+     * @param owner the client's self-description, possibly empty
      */
     public record Entry(String name, Mode mode, long session, long token, long sinceMs, String owner) {}
 }

@@ -12,20 +12,20 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * Figures of all locks at one moment. Figures that only rise are counted since the start of this server. Every server
- * of the ensemble counts all locks, so the figures of two servers must not be added.
+ * A snapshot of lock metrics. Counters accumulate from the start of this server. Every server counts all locks, so the
+ * values of different servers must not be summed.
  *
- * @param inUse locks that somebody holds or waits for
- * @param held holders; of a lock that readers share, all of them
- * @param waiting those entries that wait
- * @param contended locks that somebody waits for
- * @param atOnce grants without a wait
- * @param afterWait grants after a wait
- * @param withdrawn waits that ended without a grant
- * @param ended holds, by how they ended
- * @param waits how long granted entries had waited, by the leader's clock
- * @param holds how long the lock was held, by the leader's clock
- * @param top the locks with the longest queues, the longest first
+ * @param inUse the locks that are held or waited for
+ * @param held the holders, counting every reader of a shared lock
+ * @param waiting the waiting entries
+ * @param contended the locks that have waiters
+ * @param atOnce the grants without a wait
+ * @param afterWait the grants after a wait
+ * @param withdrawn the waits that ended without a grant
+ * @param ended the holds, by how they ended
+ * @param waits the wait times of granted entries, by the leader's clock
+ * @param holds the hold times, by the leader's clock
+ * @param top the locks with the longest queues, longest first
  */
 public record LockStats(
         int inUse,
@@ -39,13 +39,13 @@ public record LockStats(
         Histogram.Snapshot waits,
         Histogram.Snapshot holds,
         List<Top> top) {
-    /** The same for somebody who may know only some paths. */
+    /** Returns a copy restricted to the paths that the caller may see. */
     public LockStats seen(Predicate<String> paths) {
         List<Top> known = top.stream().filter(lock -> paths.test(lock.path())).toList();
         return new LockStats(inUse, held, waiting, contended, atOnce, afterWait, withdrawn, ended, waits, holds, known);
     }
 
-    /** Adds them as metrics. Clients can't make the number of samples grow. */
+    /** Writes the metrics. Clients cannot increase the number of samples. */
     public void write(MetricsReport text, DeadlockRegistry.State deadlocks) {
         text.gauge("latchkey_locks_in_use", "Locks that have a holder or a waiter.", inUse)
                 .gauge("latchkey_locks_held", "Lock holders. Each reader of a shared lock is counted.", held)
@@ -95,27 +95,27 @@ public record LockStats(
 
     /** How a hold ended. */
     public enum End {
-        /** Its own session deleted the entry. */
+        /** The owning session deleted the entry. */
         RELEASED,
-        /** Its own session deleted the entry, and had written into it that the time limit of the hold was over. */
+        /** The owning session deleted the entry after marking it as having reached its maximum hold time. */
         MAX_HOLD,
-        /** Its session was closed. */
+        /** The session was closed. */
         SESSION_CLOSED,
-        /** Its session expired. */
+        /** The session expired. */
         SESSION_EXPIRED,
-        /** An administrator took it away with Latchkey's own command. */
+        /** An administrator force-released the entry with Latchkey's own command. */
         FORCED,
-        /** Some other session deleted the entry. */
+        /** Another session deleted the entry. */
         REMOVED
     }
 
-    /** How many entries wait for one lock. */
+    /** The number of waiters for one lock. */
     public record Top(String path, int waiting) {}
 
-    /** The figures before any transaction was seen. */
+    /** The metrics before any transaction has been seen. */
     static final LockStats NONE = new LockTracker().figures();
 
-    /** Counts durations by size. One thread writes; others read a {@link #snapshot}. */
+    /** A histogram of durations. One thread writes; others read a {@link #snapshot}. */
     static final class Histogram {
         private static final List<Double> BOUNDS_SECONDS = List.of(
                 0.001,
@@ -147,7 +147,7 @@ public record LockStats(
             }
         }
 
-        /** Counts a duration. One below 0 counts as 0: it comes from a clock that was set back. */
+        /** Records a duration. A negative one, caused by a clock adjustment, counts as 0. */
         void record(long ms) {
             long counted = Math.max(0, ms);
             int i = 0;

@@ -26,28 +26,28 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Follows all locks from transaction to transaction and counts. For a transaction that changes no entry, it only looks
- * at the names of the changed nodes. For each entry that changes, it needs a few look-ups. One thread, except
- * {@link #grantedMs}.
+ * Tracks all locks incrementally and maintains their metrics. A transaction that changes no entry costs only a check of
+ * the changed znode names, and each changed entry costs a few lookups. Confined to one thread, except for {@link
+ * #grantedMs}.
  */
 final class LockTracker {
-    /** What our clients write into an entry before they delete it because they have held the lock for long enough. */
+    /** The marker that Latchkey clients write to an entry before deleting it at the maximum hold time. */
     private static final byte[] MAX_HOLD = "__MAX_HOLD__".getBytes(StandardCharsets.UTF_8);
 
     private static final int TOP = 10;
-    /** How many grants are remembered. Beyond that, nobody knows when a hold began that had to wait. */
+    /** The maximum number of grant times retained. Beyond it, the start of a hold that had to wait is unknown. */
     private static final int GRANTS_MAX = 100_000;
 
     private final Map<String, Integer> waitingByQueue = new HashMap<>();
-    /** The entries that wait now, by session. */
+    /** The waiting entries, by session. */
     final WaitTable waits = new WaitTable();
-    /** When an entry was granted that had to wait, by the path of the entry. */
+    /** The grant times of entries that had to wait, by entry path. */
     private final Map<String, Long> granted = new ConcurrentHashMap<>();
 
     private final Map<End, Long> ended = new EnumMap<>(End.class);
     private final Histogram waitTimes = new Histogram();
     private final Histogram holdTimes = new Histogram();
-    /** Every grant after this zxid was seen. */
+    /** Every grant after this zxid was observed. */
     private volatile long seenFromZxid;
 
     private long changes;
@@ -64,7 +64,7 @@ final class LockTracker {
         }
     }
 
-    /** Starts from a tree whose past is not known. */
+    /** Restarts from a tree whose history is unknown. */
     void reset(DataTree tree) {
         waitingByQueue.clear();
         waits.clear();
@@ -91,13 +91,13 @@ final class LockTracker {
         }
     }
 
-    /** What one transaction did to one queue. */
+    /** One transaction's effect on one queue. */
     private static final class Touched {
         final List<Change.Created> created = new ArrayList<>();
         final List<Change.Deleted> deleted = new ArrayList<>();
     }
 
-    /** @param before the tree just before the transaction */
+    /** @param before the tree immediately before the transaction */
     void apply(DataTree before, Committed committed) {
         Map<String, Touched> queues = null;
         End sessionEnd = null;
@@ -142,7 +142,7 @@ final class LockTracker {
             String name = ZPath.name(deleted.path());
             if (before.node(deleted.path()) == null) {
                 touched.created.removeIf(created -> created.path().equals(deleted.path()));
-                continue; // made and deleted within the transaction
+                continue; // Created and deleted within the transaction.
             }
             exclusiveGone |= isExclusive(name);
             if (was.isGranted(name)) {
@@ -160,7 +160,7 @@ final class LockTracker {
             fresh.add(name);
             if (now.isGranted(name)) {
                 held++;
-                // a tombstone is no grant: it keeps a lock from everybody
+                // A tombstone is not a grant; it only blocks the lock.
                 if (created.node().kind() != NodeKind.TOMBSTONE) {
                     atOnce++;
                     waitTimes.record(0);
@@ -174,14 +174,14 @@ final class LockTracker {
         if (jumped) {
             displace(path, was, now, committed.tree());
         }
-        // When a reader leaves and others stay, these hold the lock already, and those who wait go on waiting.
+        // If one of several readers leaves, the others already hold the lock and the waiters keep waiting.
         if (exclusiveGone || (holderGone && !now.first(1).stream().allMatch(was::isGranted))) {
             grantNext(path, was, now, committed, fresh);
         }
     }
 
     /**
-     * An entry that was made by hand, with a number below all others, takes the lock from its holders. These wait
+     * Handles a manually created entry with the lowest sequence number, which displaces the holders and makes them wait
      * again.
      */
     private void displace(String path, EntryQueue was, EntryQueue now, DataTree tree) {
@@ -219,7 +219,7 @@ final class LockTracker {
         }
     }
 
-    /** Counts entries that are granted because others have left. */
+    /** Counts the entries that are granted because others have left. */
     private void grantNext(String path, EntryQueue was, EntryQueue now, Committed committed, Set<String> fresh) {
         ZNode parent = committed.tree().node(path);
         if (parent == null) {
@@ -234,8 +234,7 @@ final class LockTracker {
             held++;
             afterWait++;
             waitTimes.record(committed.txn().timeMs() - node.stat().ctime());
-            // before stopWaiting(): otherwise grantedMs() could take this for an entry that was granted when it was
-            // made
+            // Must precede stopWaiting(), or grantedMs() could mistake this for an immediate grant.
             if (granted.size() < GRANTS_MAX) {
                 granted.put(entry, committed.txn().timeMs());
             }
@@ -254,7 +253,10 @@ final class LockTracker {
         waits.remove(session, entry);
     }
 
-    /** Since when an entry that holds its lock has held it, in ms since 1970; null if that was not seen. Any thread. */
+    /**
+     * Returns when a holder was granted its lock in epoch milliseconds, or null if the grant was not observed.
+     * Thread-safe.
+     */
     @Nullable
     Long grantedMs(String entry, long czxid, long ctimeMs) {
         if (waits.isWaiting(entry)) {
@@ -267,7 +269,7 @@ final class LockTracker {
         return czxid > seenFromZxid && granted.size() < GRANTS_MAX ? ctimeMs : null;
     }
 
-    /** Rises with each transaction that touches a lock, and when the tracker starts anew. */
+    /** Returns a counter that increases with each transaction that touches a lock, and on reset. */
     long changes() {
         return changes;
     }
@@ -293,7 +295,7 @@ final class LockTracker {
                 top);
     }
 
-    /** The locks that somebody waits for. */
+    /** Returns the locks that have waiters. */
     Set<String> contended() {
         return waitingByQueue.keySet();
     }

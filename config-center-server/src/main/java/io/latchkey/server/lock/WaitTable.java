@@ -5,13 +5,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Knows which entries of each session wait in a queue. One thread, except {@link #isWaiting}. */
+/** Tracks the waiting queue entries of each session. Confined to one thread, except for {@link #isWaiting}. */
 final class WaitTable {
     private final Map<Long, Map<String, Long>> bySession = new HashMap<>();
     private final Set<String> entries = ConcurrentHashMap.newKeySet();
     private long changes;
 
-    /** @param czxid of the entry's node */
+    /** @param czxid the entry's czxid */
     void add(long session, String entry, long czxid) {
         changes++;
         entries.add(entry);
@@ -35,17 +35,17 @@ final class WaitTable {
         entries.clear();
     }
 
-    /** Whether that entry waits. Any thread. */
+    /** Returns whether the entry is waiting. Thread-safe. */
     boolean isWaiting(String entry) {
         return entries.contains(entry);
     }
 
-    /** The entries of a session that wait, with their czxids. */
+    /** Returns a session's waiting entries with their czxids. */
     Map<String, Long> of(long session) {
         return bySession.getOrDefault(session, Map.of());
     }
 
-    /** Changes whenever the table may have changed, and only then. */
+    /** Returns a counter that changes exactly when the table may have changed. */
     long changes() {
         return changes;
     }

@@ -1,6 +1,6 @@
 /**
- * Locks and elections, as the tree has them in their queues, and leases: sessions that the server keeps for clients of
- * the HTTP API, so that they can hold locks.
+ * Inspection of the lock and election queues in the tree, and leases: sessions that the server maintains so that HTTP
+ * clients can hold locks.
  */
 @NullMarked
 package io.latchkey.server.lock;

@@ -11,41 +11,39 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who belongs to the ensemble, according to a tree. Before the first change the tree has no members, and those count
- * that this server was started with.
+ * Reads the cluster membership from a tree. Until the first change, the tree has no membership and the initial one
+ * applies.
  *
- * @param initial what this server was started with
+ * @param initial the membership that this server was started with
  */
 public record ClusterMembers(QuorumConfig initial) {
     private static final byte[] NOTHING = {};
 
-    /**
-     * The members that are committed in this tree. While a change is under way, these are the members after the change.
-     */
+    /** Returns the committed members. During a change, these are the new members. */
     public QuorumConfig of(DataTree tree) {
         return Objects.requireNonNullElse(QuorumNode.of(tree), initial);
     }
 
-    /** Whether no change is under way. Then servers that a change has removed may be switched off. */
+    /** Returns whether no change is in progress, in which case removed servers may be shut down. */
     public boolean settled(DataTree tree) {
         return !of(tree).isJoint();
     }
 
-    /** The transaction of the last change; 0 if there was none. */
+    /** Returns the zxid of the last change, or 0 if there has been none. */
     public long zxid(DataTree tree) {
         ZNode node = tree.node(Request.StoreMembers.PATH);
         return node == null ? 0 : node.stat().mzxid();
     }
 
-    /** Rises with each change; 0 if there was none. */
+    /** Returns a version that increases with each change, or 0 if there has been none. */
     public int version(DataTree tree) {
         ZNode node = tree.node(Request.StoreMembers.PATH);
         return node == null ? 0 : node.stat().version() + 1;
     }
 
     /**
-     * What ZooKeeper's clients read as configuration. It is empty for a server that has been alone from the beginning,
-     * as with ZooKeeper.
+     * Returns the configuration text that ZooKeeper clients read. As in ZooKeeper, it is empty for a server that has
+     * always been standalone.
      */
     public byte[] zooKeeperText(DataTree tree) {
         byte[] stored = stored(tree);
@@ -64,18 +62,17 @@ public record ClusterMembers(QuorumConfig initial) {
     }
 
     /**
-     * The addresses for clients in the text that ZooKeeper's clients read as configuration. Curator takes its servers
-     * from there, and forgets those that it was given. So the text has to name the address of every server as people
-     * wrote it; if it can't, it names no addresses at all.
+     * Handles the client addresses in the configuration text. Curator replaces its connect string with them, so the
+     * text must contain the configured address of every server, or no addresses at all.
      */
     static final class AddressesForClients {
         private static final String SERVER = "server.";
-        /** Where nobody listens: stands for a server that was started alone, whose address nobody has written. */
+        /** A placeholder for a server that started standalone and has no configured address. */
         static final PeerAddress NOWHERE = new PeerAddress("localhost", 1);
 
         private AddressesForClients() {}
 
-        /** The same text, but without the addresses for clients if one is not known. */
+        /** Returns the text without any client addresses if one of them is unknown. */
         static byte[] orNone(byte[] zooKeeperText) {
             String text = new String(zooKeeperText, StandardCharsets.UTF_8);
             boolean good = text.lines()

@@ -9,13 +9,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * One server of an ensemble, as people write it: {@code host:port}, then, each after a space, {@code observer},
- * {@code weight=N} and {@code clients=[host:]port} if need be. ZooKeeper's form is read as well.
+ * A cluster member as written in configuration: {@code host:port}, optionally followed by the space-separated {@code
+ * observer}, {@code weight=N} and {@code clients=[host:]port}. ZooKeeper's syntax is also accepted.
  *
- * @param weight how much its vote counts; an observer has none
+ * @param weight the voting weight; observers have none
  */
 public record MemberSpec(MemberAddress address, boolean observer, int weight) {
-    /** Tells what is right, behind the words "must be". */
+    /** Describes the syntax, following the words "must be". */
     public static final String FORM = "host:port[ observer][ weight=N][ clients=[host:]port]";
 
     private static final String ZOOKEEPER_FORM =
@@ -34,7 +34,7 @@ public record MemberSpec(MemberAddress address, boolean observer, int weight) {
         }
     }
 
-    /** @throws IllegalArgumentException with a message that says what is right */
+    /** @throws IllegalArgumentException with a message that describes the syntax */
     public static MemberSpec parse(String text) {
         String[] words = text.strip().split("\\s+");
         MemberAddress address = MemberAddress.parse(words[0]);
@@ -58,8 +58,8 @@ public record MemberSpec(MemberAddress address, boolean observer, int weight) {
     }
 
     /**
-     * @param text what follows {@code server.N=} in ZooKeeper's configuration
-     * @throws IllegalArgumentException with a message that says what is right
+     * @param text the value of {@code server.N} in ZooKeeper's configuration
+     * @throws IllegalArgumentException with a message that describes the syntax
      */
     public static MemberSpec ofZooKeeper(String text) {
         if (text.indexOf('|') >= 0) {
@@ -81,17 +81,17 @@ public record MemberSpec(MemberAddress address, boolean observer, int weight) {
         return new MemberSpec(address, observer, observer ? 0 : 1);
     }
 
-    /** The same server with another weight. */
+    /** Returns a copy with a different weight. */
     public MemberSpec weighing(int newWeight) {
         return new MemberSpec(address, observer, newWeight);
     }
 
-    /** The server as the engine knows it. Its disk label is the first one. */
+    /** Converts to the engine's representation, with the initial disk label. */
     public Member member(int id) {
         return new Member(id, observer ? Member.Kind.OBSERVER : Member.Kind.VOTER, weight, 0, address.toString());
     }
 
-    /** Turns the engine's form back into an entry. */
+    /** Converts from the engine's representation. */
     public static MemberSpec of(Member member) {
         return new MemberSpec(MemberAddress.parse(member.address()), !member.isVoter(), member.weight());
     }
@@ -100,7 +100,7 @@ public record MemberSpec(MemberAddress address, boolean observer, int weight) {
         return address.peers();
     }
 
-    /** In the form that {@link #parse} reads. */
+    /** Returns the syntax that {@link #parse} reads. */
     @Override
     public String toString() {
         return address.peers() + ":" + address.electionPort() + (observer ? " " + OBSERVER : "")

@@ -9,17 +9,17 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Computes all members of the ensemble after a change. Every method throws an IllegalArgumentException with a message
- * that says what is wrong and what to do.
+ * Computes the cluster membership after a change. On invalid input, every method throws an IllegalArgumentException
+ * that gives the reason and the fix.
  */
 public final class MembershipChange {
     private MembershipChange() {}
 
     /**
-     * Adds some servers and removes some; the others stay.
+     * Adds and removes servers, keeping the others.
      *
-     * @param joining a server whose id is there already gets this address, role and weight
-     * @param leaving ids that are not members are ignored
+     * @param joining the servers to add; an existing ID gets the new address, role and weight
+     * @param leaving the IDs to remove; non-members are ignored
      */
     public static QuorumConfig incremental(QuorumConfig now, Map<Integer, MemberSpec> joining, Set<Integer> leaving) {
         Map<Integer, Member> members = new TreeMap<>();
@@ -29,7 +29,7 @@ public final class MembershipChange {
         return checked(members);
     }
 
-    /** These servers are the members, and no others. */
+    /** Replaces the membership with these servers. */
     public static QuorumConfig full(Map<Integer, MemberSpec> servers) {
         Map<Integer, Member> members = new TreeMap<>();
         servers.forEach((id, entry) -> members.put(id, entry.member(id)));

@@ -9,8 +9,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Gathers the lines about servers from ZooKeeper's configuration: {@code server.N}, {@code weight.N}, {@code group.N}.
- * Weights count as in one group of ZooKeeper. Several groups would make another kind of quorum, and are refused.
+ * Parses the {@code server.N}, {@code weight.N} and {@code group.N} lines of a ZooKeeper configuration. Weights apply
+ * as within a single ZooKeeper group. Several groups would define a different kind of quorum and are rejected.
  */
 public final class ZooCfgServerParser {
     private static final String SERVER = "server.";
@@ -21,15 +21,15 @@ public final class ZooCfgServerParser {
     private final SortedMap<Integer, Integer> weights = new TreeMap<>();
     private final List<SortedSet<Integer>> groups = new ArrayList<>();
 
-    /** Whether a key is about servers. */
+    /** Returns whether the key describes servers. */
     public static boolean concerns(String key) {
         return key.startsWith(SERVER) || key.startsWith(WEIGHT) || key.startsWith(GROUP);
     }
 
     /**
-     * Takes a line.
+     * Parses one line.
      *
-     * @throws IllegalArgumentException with a message that says what is right
+     * @throws IllegalArgumentException with a message that describes the syntax
      */
     public void read(String key, String value) {
         if (key.startsWith(SERVER)) {
@@ -58,9 +58,9 @@ public final class ZooCfgServerParser {
     }
 
     /**
-     * All servers, with their weights.
+     * Returns all servers with their weights.
      *
-     * @throws IllegalArgumentException if the servers are in several groups, or if a weight belongs to no server
+     * @throws IllegalArgumentException if there are several groups, or a weight for an unknown server
      */
     public SortedMap<Integer, MemberSpec> servers() {
         if (groups.size() > 1) {
@@ -89,7 +89,7 @@ public final class ZooCfgServerParser {
         return weighed;
     }
 
-    /** Adds the lines of another file. Where both files tell of the same server, the other file counts. */
+    /** Merges the lines of another file, which take precedence for the same server. */
     public void add(ZooCfgServerParser other) {
         servers.putAll(other.servers);
         weights.putAll(other.weights);

@@ -4,15 +4,15 @@ import io.vertx.core.json.JsonObject;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One client's connection.
+ * The statistics of one client connection.
  *
- * @param address with its port, as {@code 127.0.0.1:40000}
- * @param interest what the server waits for on this connection, in the bits of Java's selection keys: 1 for requests, 0
- *                 while too many requests wait for their answer
- * @param queued requests that wait for an answer
- * @param received packets
- * @param sent packets
- * @param session null while it has none
+ * @param address the address and port, such as {@code 127.0.0.1:40000}
+ * @param interest the selection key interest bits: 1 while reading requests, or 0 while too many requests are
+ *     outstanding
+ * @param queued the outstanding requests
+ * @param received the packets received
+ * @param sent the packets sent
+ * @param session null until a session is established
  */
 public record ClientStats(
         String address,
@@ -22,15 +22,15 @@ public record ClientStats(
         long sent,
         @Nullable SessionFigures session) {
     /**
-     * What is known of a connection with a session.
+     * The statistics of a connection that has a session.
      *
-     * @param lastOp short name of the last request
-     * @param establishedMs when the session was started or taken up here, ms since 1970
-     * @param lastXid number that the client gave to its last request; -1 before the first
-     * @param lastZxid the last zxid that the client was told
-     * @param lastResponseMs when something was sent last, by a monotonic clock
-     * @param lastLatencyMs from receipt to answer
-     * @param latencyMs the same for all requests
+     * @param lastOp the short name of the last request
+     * @param establishedMs when the session was created or resumed here, in epoch milliseconds
+     * @param lastXid the xid of the last request, or -1 before the first
+     * @param lastZxid the last zxid sent to the client
+     * @param lastResponseMs the time of the last send, on a monotonic clock
+     * @param lastLatencyMs the last request's time from receipt to response
+     * @param latencyMs the latency of all requests
      */
     public record SessionFigures(
             long id,
@@ -51,13 +51,13 @@ public record ClientStats(
         }
     }
 
-    /** A line of {@code cons} and {@code stat}. */
+    /** Formats a line of {@code cons} and {@code stat}. */
     public String line(boolean brief) {
         return " /" + address + "[" + interest + "](queued=" + queued + ",recved=" + received + ",sent=" + sent
                 + (brief || session == null ? "" : session.text()) + ")";
     }
 
-    /** The same for the admin server's commands. */
+    /** Returns the JSON form for the AdminServer commands. */
     public JsonObject json(boolean brief) {
         JsonObject json = new JsonObject()
                 .put("remote_socket_address", address)

@@ -12,27 +12,27 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Tells the other servers what has happened to any of them, also what was heard from others: so one that starts again
- * hears what it has missed. Hands on what is about other things. Called on the loop of the links.
+ * Gossips cluster events, including those received from other servers, so that a restarted server learns what it
+ * missed. Delegates other gossip. Called on the event loop of the peer links.
  */
 public final class ClusterEventGossip implements PeerGossip {
-    /** How a piece begins; {@link PresenceGossip} has the numbers below it. */
+    /** The first byte of a message. {@link PresenceGossip} uses the lower codes. */
     private static final byte CODE = 20;
 
     private static final int BYTES = Long.BYTES + 3;
 
     private final PeerGossip rest;
     private final ClusterEvents events;
-    /** In the order in which they became known here. */
+    /** In the order of arrival. */
     private final Set<ClusterEvent> known = new LinkedHashSet<>();
-    /** Those that are dropped by now count, too. */
+    /** Includes events that have since been evicted. */
     private long count;
 
     private final Map<Integer, Told> told = new HashMap<>();
 
     private record Told(long link, long count) {}
 
-    /** @param rest all other news */
+    /** @param rest the handler of all other gossip */
     public ClusterEventGossip(PeerGossip rest, ClusterEvents events) {
         this.rest = rest;
         this.events = events;
@@ -57,7 +57,7 @@ public final class ClusterEventGossip implements PeerGossip {
         }
         Told before = told.get(peer);
         if (before != null && before.link() == link && before.count() == count) {
-            return rest.since(peer, link); // as usual: this is asked very often
+            return rest.since(peer, link); // The common case; this is called very often.
         }
         List<byte[]> pieces = new ArrayList<>(rest.since(peer, link));
         told.put(peer, new Told(link, count));

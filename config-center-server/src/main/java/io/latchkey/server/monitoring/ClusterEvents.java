@@ -13,28 +13,28 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What has happened to the servers, found by comparing one look with the next; and what other servers have noticed, so
- * that all tell the same, and one that was down hears of it.
+ * The cluster's event history. Local events are derived by comparing consecutive observations. Events from other
+ * servers are merged in, so that all servers report the same history, including one that was down.
  */
 public final class ClusterEvents {
     static final int KEPT = 1_000;
 
-    /** The newest first. */
+    /** Newest first. */
     private volatile List<ClusterEvent> own = List.of();
-    /** In any order. */
+    /** Unordered. */
     private volatile List<ClusterEvent> heard = List.of();
-    /** Servers whose links were there once and are not now. */
+    /** The servers whose link has been lost. */
     private final Set<Integer> down = new HashSet<>();
 
     private @Nullable Look before;
 
     /**
-     * What this server knows at a moment.
+     * This server's observation of the cluster.
      *
      * @param self this server
-     * @param leader 0 or less if there is none
-     * @param members empty if they are not known yet
-     * @param linked the others with which it has a link
+     * @param leader the leader, or 0 or less if there is none
+     * @param members the members, or empty if not yet known
+     * @param linked the peers that this server has a link to
      */
     public record Look(long timeMs, int self, int leader, Set<Integer> members, Set<Integer> linked) {
         public Look {
@@ -44,20 +44,20 @@ public final class ClusterEvents {
     }
 
     /**
-     * An event as people are told of it.
+     * An event as reported to users.
      *
-     * @param seenBy the servers that have noticed it: a link may be down on one side only
+     * @param seenBy the servers that observed it, because a link may be down on one side only
      */
     public record Told(ClusterEvent event, SortedSet<Integer> seenBy) {}
 
-    /** On one thread. */
+    /** Records an observation. Must be called from a single thread. */
     public void see(Look now) {
         Look last = before;
         if (last == null) {
             add(now, ClusterEvent.Kind.STARTED, now.self());
             last = new Look(now.timeMs(), now.self(), 0, Set.of(), Set.of());
         }
-        // while nobody leads, the leader before counts: it may go on
+        // Without a leader, keep the previous one, which may continue to lead.
         int leader = now.leader() > 0 ? now.leader() : last.leader();
         if (leader != last.leader()) {
             add(now, ClusterEvent.Kind.LEADER, leader);
@@ -92,20 +92,20 @@ public final class ClusterEvents {
         own = List.copyOf(more);
     }
 
-    /** What this server has noticed itself since it started, the newest first. Any thread. */
+    /** Returns the events that this server has observed since it started, newest first. Thread-safe. */
     List<ClusterEvent> own() {
         return own;
     }
 
-    /** What others have noticed. On one thread. */
+    /** Merges events observed by other servers. Must be called from a single thread. */
     void hear(List<ClusterEvent> events) {
         heard = List.copyOf(events);
     }
 
-    /** What any server has noticed, the newest first. Any thread. */
+    /** Returns the events observed by any server, newest first. Thread-safe. */
     public List<Told> newest() {
         List<ClusterEvent> all = new ArrayList<>(own);
-        Collections.reverse(all); // in the order in which they were noticed, also those of one look
+        Collections.reverse(all); // Restore the order of observation, including within one observation.
         all.addAll(heard);
         all.sort(Comparator.comparingLong(ClusterEvent::timeMs));
         List<Told> story = new ArrayList<>();
@@ -115,7 +115,7 @@ public final class ClusterEvents {
             if (before != null
                     && before.event().kind() == event.kind()
                     && before.event().server() == event.server()) {
-                before.seenBy().add(event.by()); // it changes nothing: others have noticed it before
+                before.seenBy().add(event.by()); // No state change: another server observed it earlier.
                 continue;
             }
             Told told = new Told(event, new TreeSet<>(Set.of(event.by())));
@@ -126,7 +126,7 @@ public final class ClusterEvents {
         return List.copyOf(story.subList(0, Math.min(story.size(), KEPT)));
     }
 
-    /** What an event changes. */
+    /** Returns the subject whose state the event changes. */
     private static String about(ClusterEvent event) {
         return switch (event.kind()) {
             case LEADER -> "leader";
@@ -137,36 +137,36 @@ public final class ClusterEvents {
     }
 
     /**
-     * Something that has happened to the servers.
+     * A cluster event.
      *
-     * @param timeMs when it was noticed, in ms since 1970
-     * @param server to which it happened
-     * @param by     the server that has noticed it
+     * @param timeMs when it was observed, in epoch milliseconds
+     * @param server the affected server
+     * @param by the observing server
      */
     public record ClusterEvent(long timeMs, Kind kind, int server, int by) {
-        /** What can happen to a server. */
+        /** The type of event. */
         public enum Kind {
-            /** It leads from then on. */
+            /** The server became the leader. */
             LEADER(0),
-            /** The one that has noticed it has no link to it any more. */
+            /** The observer lost its link to the server. */
             DOWN(1),
-            /** The link is back. */
+            /** The link was restored. */
             UP(2),
-            /** It belongs to the ensemble from then on. */
+            /** The server joined the cluster. */
             JOINED(3),
-            /** It does not any more. */
+            /** The server left the cluster. */
             LEFT(4),
-            /** Its process has begun: what it had in memory is gone. */
+            /** The server's process started, so its in-memory state is gone. */
             STARTED(5);
 
-            /** How servers tell each other of it. */
+            /** The wire code. */
             final byte code;
 
             Kind(int code) {
                 this.code = (byte) code;
             }
 
-            /** Null if only later releases know it. */
+            /** Returns null for a code from a later release. */
             static @Nullable Kind of(byte code) {
                 for (Kind kind : values()) {
                     if (kind.code == code) {

@@ -13,10 +13,10 @@ import java.util.Set;
 import java.util.function.LongSupplier;
 
 /**
- * What is known of the past of the ensemble, for people who look later.
+ * The recent history of the cluster, for later analysis.
  *
- * @param events what has happened to the servers
- * @param figures how much this server had to do since it started
+ * @param events the cluster events
+ * @param figures this server's load since it started
  */
 public record ClusterHistory(ClusterEvents events, ClusterFigures figures) {
     private static final int LOOK_MS = 1_000;
@@ -30,9 +30,9 @@ public record ClusterHistory(ClusterEvents events, ClusterFigures figures) {
     }
 
     /**
-     * Looks each second, as long as Vert.x runs.
+     * Samples once per second until Vert.x closes.
      *
-     * @param waiting how many wait for locks
+     * @param waiting supplies the number of lock waiters
      */
     public void follow(Vertx vertx, Context loop, ZabServer engine, ClusterView cluster, LongSupplier waiting) {
         LocalTreeView view = LocalTreeView.attach(loop, engine);
@@ -56,9 +56,11 @@ public record ClusterHistory(ClusterEvents events, ClusterFigures figures) {
         });
     }
 
-    /** A few figures of the last hours, at equal distances, so that a page has a past to show when it is opened. */
+    /**
+     * A few metrics from the last hours at a fixed interval, so that the admin UI can show history as soon as it opens.
+     */
     public static final class ClusterFigures {
-        /** Between two samples. */
+        /** The sampling interval. */
         public static final int STEP_MS = 10_000;
 
         private static final int KEPT = 6 * 360;
@@ -68,18 +70,18 @@ public record ClusterHistory(ClusterEvents events, ClusterFigures figures) {
         private long lastZxid;
 
         /**
-         * What was measured at a moment.
+         * One sample.
          *
-         * @param commits transactions a second
-         * @param sessions that are open
-         * @param waiting how many wait for locks
+         * @param commits transactions per second
+         * @param sessions the open sessions
+         * @param waiting the lock waiters
          */
         public record Sample(long commits, long sessions, long waiting) {}
 
         /**
-         * Takes a sample. On one thread.
+         * Records a sample. Must be called from a single thread.
          *
-         * @param committedZxid the last transaction
+         * @param committedZxid the last committed transaction
          */
         public void sample(long nowMs, long committedZxid, long sessions, long waiting) {
             if (lastMs > 0) {
@@ -93,17 +95,17 @@ public record ClusterHistory(ClusterEvents events, ClusterFigures figures) {
             lastZxid = committedZxid;
         }
 
-        /** Each epoch counts from the beginning. */
+        /** The zxid counter restarts with each epoch. */
         private long commits(long zxid) {
             return Math.max(0, Zxid.epoch(zxid) == Zxid.epoch(lastZxid) ? zxid - lastZxid : Zxid.counter(zxid));
         }
 
-        /** When the newest sample was taken, in ms since 1970. Any thread. */
+        /** Returns the time of the latest sample, in epoch milliseconds. Thread-safe. */
         public long toMs() {
             return lastMs;
         }
 
-        /** The oldest first. Any thread. */
+        /** Returns the samples, oldest first. Thread-safe. */
         public List<Sample> samples() {
             return samples;
         }

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What the other servers have last told about themselves, as far as there are links to them. Any thread may ask. */
+/** The latest status reported by each linked peer. Thread-safe. */
 public final class ClusterStatus implements PeerStatus {
     private final Supplier<EngineStatus> status;
     private final LongSupplier wallMs;
@@ -28,7 +28,7 @@ public final class ClusterStatus implements PeerStatus {
     private final FeatureLevels features;
     private final Map<Integer, ServerStatus> heard = new ConcurrentHashMap<>();
 
-    /** @param status of this server */
+    /** @param status supplies this server's status */
     public ClusterStatus(Supplier<EngineStatus> status) {
         this(
                 status,
@@ -37,14 +37,14 @@ public final class ClusterStatus implements PeerStatus {
     }
 
     /**
-     * @param status of this server
-     * @param room is told what the others have
+     * @param status supplies this server's status
+     * @param room receives the peers' data limits
      */
     public ClusterStatus(Supplier<EngineStatus> status, ClusterCapacity room, FeatureLevels features) {
         this(status, room, features, WallClock::nowMs);
     }
 
-    /** @param wallMs time of day, in ms since 1970 */
+    /** @param wallMs the wall clock, in epoch milliseconds */
     ClusterStatus(Supplier<EngineStatus> status, ClusterCapacity room, FeatureLevels features, LongSupplier wallMs) {
         this.features = features;
         this.status = status;
@@ -93,10 +93,10 @@ public final class ClusterStatus implements PeerStatus {
     }
 
     /**
-     * The servers that are behind, by id, as the leader tells it.
+     * Returns the lagging servers by ID, as reported by the leader.
      *
-     * @param own status of this server
-     * @return null if there is no leader, or it is of a release that does not tell
+     * @param own this server's status
+     * @return null if there is no leader, or its release does not report lag
      */
     public @Nullable Map<Integer, Lag> lags(EngineStatus own) {
         if (own.state().leading()) {
@@ -106,7 +106,7 @@ public final class ClusterStatus implements PeerStatus {
         return leader == null ? null : leader.behind();
     }
 
-    /** How far this server is behind; {@link Lag#NONE} if nobody tells it. */
+    /** Returns this server's lag, or {@link Lag#NONE} if none is reported. */
     public Lag lag(EngineStatus own) {
         Map<Integer, Lag> lags = lags(own);
         return lags == null ? Lag.NONE : lags.getOrDefault(own.state().serverId(), Lag.NONE);
@@ -120,30 +120,28 @@ public final class ClusterStatus implements PeerStatus {
         return room;
     }
 
-    /** How far the clocks of the other servers are from this one's. */
+    /** Returns the clock offsets of the other servers. */
     public Clocks clocks() {
         return clocks;
     }
 
-    /**
-     * The statuses by server id. A server is missing if there is no link to it, or if it has not sent its status yet.
-     */
+    /** Returns the statuses by server ID, omitting servers that have no link or have not reported yet. */
     public Map<Integer, ServerStatus> all() {
         return new TreeMap<>(heard);
     }
 
     /**
-     * Compares the clocks of servers. The leader dates all changes, and decides by its clock when tokens and times to
-     * live are over; no server can tell by itself that its clock is wrong. Any thread.
+     * Detects clock skew between servers. The leader's clock timestamps all changes and expires tokens and TTLs, and no
+     * server can detect on its own that its clock is wrong. Thread-safe.
      */
     public static final class Clocks {
         private static final Logger log = LoggerFactory.getLogger(Clocks.class);
-        /** More than the way of a status and a busy event loop take together. */
+        /** Exceeds the combined delay of the network and a busy event loop. */
         static final long DIFFERENCE_MS_MAX = 10_000;
 
         private final Map<Integer, Long> aheadMs = new ConcurrentSkipListMap<>();
 
-        /** @param ms how far the clock of that server is ahead of this one's; less than 0 if it is behind */
+        /** @param ms how far that server's clock is ahead of this one, negative if it is behind */
         void compare(int server, long ms) {
             Long before = aheadMs.put(server, ms);
             boolean differed = before != null && differs(before);
@@ -177,7 +175,7 @@ public final class ClusterStatus implements PeerStatus {
                             : time.toSeconds() + " seconds";
         }
 
-        /** What is wrong, a sentence for each server whose clock is far from this one's. */
+        /** Returns one alert per server with a large clock skew. */
         public List<String> attention() {
             return aheadMs.entrySet().stream()
                     .filter(each -> differs(each.getValue()))
@@ -185,7 +183,7 @@ public final class ClusterStatus implements PeerStatus {
                     .toList();
         }
 
-        /** The greatest difference to another server, in ms; 0 if there is none to compare with. */
+        /** Returns the largest skew to another server in milliseconds, or 0 if there is none to compare with. */
         public long differenceMs() {
             return aheadMs.values().stream().mapToLong(Math::abs).max().orElse(0);
         }

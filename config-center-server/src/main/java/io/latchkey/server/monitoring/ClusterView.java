@@ -5,16 +5,16 @@ import io.latchkey.server.membership.ClusterMembers;
 import io.latchkey.zab.tree.DataTree;
 
 /**
- * All that one server knows of its ensemble beside what its engine does.
+ * One server's knowledge of the cluster outside its engine.
  *
- * @param membership who belongs to it
- * @param status how the others are
- * @param sessions where clients are connected that are not connected here
- * @param editors who has a key open, at any server
+ * @param membership the members
+ * @param status the status of the peers
+ * @param sessions the clients connected to other servers
+ * @param editors the users editing keys on any server
  */
 public record ClusterView(
         ClusterMembers membership, ClusterStatus status, RemotePresenceTable sessions, EditPresenceTracker editors) {
-    /** What the members of this tree have room for, see {@link ClusterCapacity}. */
+    /** Returns the data limit for this tree's members; see {@link ClusterCapacity}. */
     public long dataBytesMax(DataTree tree) {
         return status.room().bytesMax(membership.of(tree));
     }

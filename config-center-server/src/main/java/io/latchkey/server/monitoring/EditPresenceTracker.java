@@ -11,8 +11,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Who has a key open to change it, at any server, so that two who work on the same know of each other. A window says so
- * again and again; who has been silent for a minute has gone. Any thread.
+ * Tracks who is editing each key on any server, so that concurrent editors see each other. A browser window renews its
+ * entry periodically, and an entry expires after a minute. Thread-safe.
  */
 public final class EditPresenceTracker {
     private static final long SILENT_NANOS = TimeUnit.MINUTES.toNanos(1);
@@ -24,19 +24,19 @@ public final class EditPresenceTracker {
 
     private record Own(Present present, long saidNanos) {}
 
-    /** @param nanos as {@link System#nanoTime} */
+    /** @param nanos a clock like {@link System#nanoTime} */
     public EditPresenceTracker(LongSupplier nanos) {
         this.nanos = nanos;
     }
 
-    /** At the other servers. */
+    /** Returns the editors on other servers. */
     public RemotePresenceTable elsewhere() {
         return elsewhere;
     }
 
     /**
-     * Somebody has a key open in this window, and no other one any more. Beyond {@link #WINDOWS_MAX} nobody is told of
-     * him; he is still told of others.
+     * Records that a window is editing this key instead of any other. Beyond {@link #WINDOWS_MAX}, the window is not
+     * listed but still sees the others.
      */
     public void open(long window, String key, String person) {
         if (own.containsKey(window) || here().size() < WINDOWS_MAX) {
@@ -44,7 +44,7 @@ public final class EditPresenceTracker {
         }
     }
 
-    /** The window may have another one open by then. */
+    /** The window may already have opened another key. */
     public void close(long window, String key) {
         Own last = own.get(window);
         if (last != null && last.present().where().equals(place(key))) {
@@ -52,7 +52,7 @@ public final class EditPresenceTracker {
         }
     }
 
-    /** The people who have the key open in other windows; an empty name if nobody has signed in there. */
+    /** Returns the people editing the key in other windows. An unauthenticated editor has an empty name. */
     public List<String> besides(long window, String key) {
         String place = place(key);
         Map<Long, Present> all = new TreeMap<>();
@@ -66,7 +66,7 @@ public final class EditPresenceTracker {
                 .toList();
     }
 
-    /** Those who have told this server, by their windows. */
+    /** Returns the editors registered with this server, by window. */
     public Map<Long, Present> here() {
         long now = nanos.getAsLong();
         own.values().removeIf(one -> now - one.saidNanos() > SILENT_NANOS);
@@ -75,7 +75,7 @@ public final class EditPresenceTracker {
         return here;
     }
 
-    /** Short, however long the name of the key is. */
+    /** Returns a short identifier for the key, regardless of its length. */
     private static String place(String key) {
         return UUID.nameUUIDFromBytes(key.getBytes(StandardCharsets.UTF_8)).toString();
     }

@@ -23,8 +23,8 @@ import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 
 /**
- * Figures of the engine, named as etcd names those that mean the same, and of the process. They are read when somebody
- * asks: nothing is recorded here. One thread at a time.
+ * Engine and process metrics, using etcd's names where the meaning is the same. Values are read on scrape; nothing is
+ * recorded here. Not thread-safe.
  */
 public final class EngineMeterBinder {
     private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
@@ -32,7 +32,7 @@ public final class EngineMeterBinder {
 
     public EngineMeterBinder(ZabServer engine) {
         this.engine = engine;
-        // before any figure, or Micrometer warns; two whose names Prometheus' own check does not like
+        // Register filters before any meter, or Micrometer warns. These two names fail Prometheus's own lint check.
         registry.config()
                 .meterFilter(MeterFilter.denyNameStartsWith("process.cpu.time"))
                 .meterFilter(MeterFilter.denyNameStartsWith("system.cpu.count"));
@@ -86,7 +86,7 @@ public final class EngineMeterBinder {
                 .register(registry);
     }
 
-    /** The engine counts by itself, as cheaply as it can. */
+    /** The engine does the counting itself, as cheaply as possible. */
     private void histogram(String name, String help, Function<EngineWork, DurationCounts> durations) {
         Collector collector = () -> HistogramSnapshot.builder()
                 .name(name)
@@ -126,7 +126,7 @@ public final class EngineMeterBinder {
                 .register(registry);
     }
 
-    /** All of them in Prometheus' text format, as {@link MetricsReport} writes it. */
+    /** Returns all metrics in the Prometheus text format, like {@link MetricsReport}. */
     public String text() {
         return registry.scrape(MetricsReport.CONTENT_TYPE);
     }

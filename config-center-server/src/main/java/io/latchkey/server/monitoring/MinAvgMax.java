@@ -4,17 +4,17 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 
 /**
- * The smallest, average and largest of some values, such as latencies in milliseconds.
+ * The minimum, average and maximum of a series, such as latencies in milliseconds.
  *
- * @param min 0 if there is no value yet
- * @param max 0 if there is no value yet
+ * @param min 0 if there are no values
+ * @param max 0 if there are no values
  */
 public record MinAvgMax(long count, double sum, long min, long max) {
     public static final MinAvgMax NONE = new MinAvgMax(0, 0, 0, 0);
 
     private static final int DIGITS = 4;
 
-    /** The same for the values of both together. */
+    /** Merges two series. */
     public MinAvgMax with(MinAvgMax other) {
         if (count == 0 || other.count == 0) {
             return count == 0 ? other : this;
@@ -22,7 +22,7 @@ public record MinAvgMax(long count, double sum, long min, long max) {
         return new MinAvgMax(count + other.count, sum + other.sum, Math.min(min, other.min), Math.max(max, other.max));
     }
 
-    /** Rounded as ZooKeeper does it; 0 if there is no value yet. */
+    /** Returns the average, rounded as in ZooKeeper, or 0 if there are no values. */
     public double average() {
         return count == 0
                 ? 0

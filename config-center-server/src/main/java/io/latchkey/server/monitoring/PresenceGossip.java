@@ -17,12 +17,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells the other servers who is present here, so that people find him at any server. Hands on what is about others.
- * Called on the loop of the links.
+ * Gossips who is present on this server, so that any server can list them. Delegates other gossip. Called on the event
+ * loop of the peer links.
  */
 public final class PresenceGossip implements PeerGossip {
     private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(1);
-    /** Whoever has missed more is told of everybody. */
+    /** A peer that has missed more changes receives the full state. */
     private static final int CHANGES_MAX = 10_000;
 
     private final PeerGossip rest;
@@ -32,17 +32,17 @@ public final class PresenceGossip implements PeerGossip {
     private final LongSupplier nanos;
     private final Map<Integer, Told> told = new HashMap<>();
     private Map<Long, Present> seen = Map.of();
-    /** The last ones, as far as any peer has not been told of them. */
+    /** The recent changes that some peer has not received yet. */
     private final ArrayDeque<Change> changes = new ArrayDeque<>();
 
-    private long count; // of all changes
+    private long count; // The total number of changes.
     private long lookedNanos;
 
-    /** Who is meant. Pieces begin with a code, or with the next if all that was told before has ended. */
+    /** The type of presence. A message starts with its code, or with the code plus one to reset the sender's state. */
     public enum Kind {
-        /** Clients, by their sessions. */
+        /** Clients, by session. */
         SESSIONS(16),
-        /** People who have a key open, by their windows. */
+        /** Users editing a key, by window. */
         EDITORS(18);
 
         private final byte told;
@@ -54,17 +54,18 @@ public final class PresenceGossip implements PeerGossip {
         }
     }
 
-    /** @param present null if he has gone */
+    /** @param present null for a departure */
     private record Change(long id, @Nullable Present present) {}
 
-    /** @param count of changes that the peer knows */
+    /** @param count the number of changes that the peer has received */
     private record Told(long link, long count) {}
 
     /**
-     * @param rest all other news
-     * @param elsewhere gets what others tell
-     * @param here who is present at this server; the same map as long as nothing changes, if there may be many
-     * @param nanos as {@link System#nanoTime}
+     * @param rest the handler of all other gossip
+     * @param elsewhere receives the peers' entries
+     * @param here supplies this server's entries; if there can be many, it must return the same map while nothing
+     *     changes
+     * @param nanos a clock like {@link System#nanoTime}
      */
     public PresenceGossip(
             PeerGossip rest,
@@ -112,7 +113,7 @@ public final class PresenceGossip implements PeerGossip {
         look();
         Told before = told.get(peer);
         if (before != null && before.link() == link && before.count() == count) {
-            return rest.since(peer, link); // as usual: this is asked very often
+            return rest.since(peer, link); // The common case; this is called very often.
         }
         List<byte[]> pieces = new ArrayList<>(rest.since(peer, link));
         told.put(peer, new Told(link, count));
@@ -167,7 +168,7 @@ public final class PresenceGossip implements PeerGossip {
         }
     }
 
-    /** A piece that is cut off tells what is whole in it. */
+    /** Applies the complete entries of a message, even if it is truncated. */
     private void read(int peer, Buffer piece) {
         int at = 1;
         while (at + Long.BYTES + 1 + Short.BYTES <= piece.length()) {

@@ -7,19 +7,19 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** Who is present at the other servers, as they tell it. Any thread. */
+/** The presence entries that other servers have reported. Thread-safe. */
 public final class RemotePresenceTable {
     private final Map<Integer, Map<Long, Present>> byServer = new ConcurrentHashMap<>();
 
     /**
-     * Somebody who is there.
+     * A presence entry.
      *
-     * @param where a client's address with its port, or what somebody works on
-     * @param who has signed in; empty if nobody has
+     * @param where a client's address and port, or the item being edited
+     * @param who the authenticated identity, or empty
      */
     public record Present(String where, String who) {}
 
-    /** At which server somebody is. */
+    /** A presence entry and its server. */
     public record At(int server, Present present) {}
 
     void put(int server, long id, Present present) {
@@ -38,7 +38,7 @@ public final class RemotePresenceTable {
         return byServer.computeIfAbsent(server, id -> Collections.synchronizedMap(new LongObjectHashMap<>()));
     }
 
-    /** Null if no server has told of him. */
+    /** Returns null if no server has reported the ID. */
     public @Nullable At of(long id) {
         for (Map.Entry<Integer, Map<Long, Present>> each : byServer.entrySet()) {
             Present present = each.getValue().get(id);

@@ -10,13 +10,13 @@ import io.latchkey.zab.runtime.ZabServer.ServerState;
 import java.util.Locale;
 import java.util.function.Predicate;
 
-/** The role of a server in its ensemble, in ZooKeeper's words. */
+/** A server's role in the cluster, in ZooKeeper's terms. */
 public record ServerMode(ServerState state, EngineStatus engine, QuorumConfig members, boolean readOnly) {
     public ServerMode(ServerReport report) {
         this(report.state(), report.engine(), report.members(), report.readOnlyMode());
     }
 
-    /** Whether the server has no peers. */
+    /** Returns whether the server has no peers. */
     public boolean alone() {
         return members.members().size() == 1 && engine.learners().isEmpty();
     }
@@ -30,7 +30,7 @@ public record ServerMode(ServerState state, EngineStatus engine, QuorumConfig me
         return self != null && self.kind() == Member.Kind.OBSERVER;
     }
 
-    /** {@code standalone}, {@code leader}, {@code follower}, {@code observer} or {@code read-only}. */
+    /** Returns {@code standalone}, {@code leader}, {@code follower}, {@code observer} or {@code read-only}. */
     public String mode() {
         if (readOnly) {
             return "read-only";
@@ -41,7 +41,7 @@ public record ServerMode(ServerState state, EngineStatus engine, QuorumConfig me
         return observing() ? "observer" : "follower";
     }
 
-    /** The role with the phase of the protocol, as {@code following - broadcast}. */
+    /** Returns the role and protocol phase, such as {@code following - broadcast}. */
     public String peerState() {
         String role = leading()
                 ? "leading"
@@ -54,7 +54,7 @@ public record ServerMode(ServerState state, EngineStatus engine, QuorumConfig me
         return members.members().stream().filter(Member::isVoter).count();
     }
 
-    /** Other servers that are connected to this leader. */
+    /** Returns the number of servers connected to this leader. */
     public long learners() {
         return count(LearnerStatus::linked);
     }
@@ -67,7 +67,7 @@ public record ServerMode(ServerState state, EngineStatus engine, QuorumConfig me
         return synced(learner -> isObserver(learner.serverId()));
     }
 
-    /** Servers that follow the leader but have no vote: they are about to get one, or have lost it with their disk. */
+    /** Returns the number of followers without a vote, which are about to get one or lost it with their disk. */
     public long syncedWithoutVote() {
         return synced(learner -> !members.isVoter(learner.serverId()) && !isObserver(learner.serverId()));
     }

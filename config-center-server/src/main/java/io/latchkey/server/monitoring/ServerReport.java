@@ -11,58 +11,58 @@ import java.util.SortedMap;
 import java.util.concurrent.Callable;
 
 /**
- * What a server can tell about itself now, and the few things that such a command can change. Belongs to the event loop
- * that asks; results that take longer also complete there.
+ * A server's current status, and the few controls that monitoring commands have. Confined to the calling event loop, on
+ * which asynchronous results also complete.
  */
 public interface ServerReport {
     ServerState state();
 
-    /** Whether the server has no leader, but serves clients that only read. */
+    /** Returns whether the server has no leader but serves read-only clients. */
     boolean readOnlyMode();
 
     EngineStatus engine();
 
-    /** The tree, as clients of this server see it. */
+    /** Returns the tree as this server's clients see it. */
     DataTree tree();
 
-    /** All servers of the ensemble. */
+    /** Returns the cluster members. */
     QuorumConfig members();
 
-    /** All servers of the ensemble, in the text of ZooKeeper's dynamic configuration. */
+    /** Returns the members in the format of ZooKeeper's dynamic configuration. */
     String membersText();
 
     Figures figures();
 
-    /** The present connections. */
+    /** Returns the current connections. */
     List<ClientStats> clients();
 
-    /** Settings by name, in the order in which they are shown. */
+    /** Returns the settings by name, in display order. */
     Map<String, String> settings();
 
-    /** Digests of the tree at some of the last transactions, by zxid. */
+    /** Returns tree digests for some recent transactions, by zxid. */
     SortedMap<Long, Long> digests();
 
     TraceMask trace();
 
-    /** Who watches which nodes. Watches of child lists alone are not in it, as with ZooKeeper. */
+    /** Lists the watches. As in ZooKeeper, child watches are excluded. */
     Future<WatchList> watches();
 
-    /** Runs long work on another thread, so that clients need not wait for it. */
+    /** Runs slow work on another thread, so that it does not delay clients. */
     <T> Future<T> aside(Callable<T> work);
 
-    /** Resets the figures of the server. */
+    /** Resets the server's statistics. */
     Future<Void> resetFigures();
 
-    /** Resets the figures of each connection. */
+    /** Resets the statistics of each connection. */
     Future<Void> resetClients();
 
     /**
-     * Figures of the client port.
+     * The statistics of the client port.
      *
-     * @param uptimeMs since it was opened
-     * @param leadingMs since this server began to lead; 0 if it doesn't lead
-     * @param outstanding requests that wait for their answer
-     * @param refused connections that were closed at once
+     * @param uptimeMs the time since the port opened
+     * @param leadingMs the time since this server became the leader, or 0
+     * @param outstanding the outstanding requests
+     * @param refused the connections that were rejected
      */
     record Figures(
             long uptimeMs,
@@ -74,16 +74,16 @@ public interface ServerReport {
             Watches watches) {}
 
     /**
-     * What was counted since the last reset.
+     * The counts since the last reset.
      *
-     * @param received bytes of packets from clients
-     * @param sent packets to clients, watch events among them
-     * @param opened how often a client has asked for a session
-     * @param closed connections that have ended
-     * @param answers bytes of answers
-     * @param eventBytes of watch events
-     * @param readMs from receipt to answer, for requests that change nothing
-     * @param updateMs the same for the others
+     * @param received the sizes of packets from clients
+     * @param sent the packets sent, including watch events
+     * @param opened the session requests
+     * @param closed the closed connections
+     * @param answers the sizes of responses
+     * @param eventBytes the total size of watch events
+     * @param readMs the latency of reads
+     * @param updateMs the latency of writes
      */
     record Packets(
             MinAvgMax received,
@@ -109,18 +109,18 @@ public interface ServerReport {
                     updateMs.with(other.updateMs));
         }
 
-        /** The latency of all requests together. */
+        /** Returns the latency of all requests. */
         public MinAvgMax latencyMs() {
             return readMs.with(updateMs);
         }
     }
 
     /**
-     * @param all pairs of connection and path
-     * @param ofNodes the same without watches of child lists
-     * @param paths whose nodes are watched, counted on each event loop for itself
-     * @param watchers connections that watch nodes
-     * @param told how many connections were told of the same event
+     * @param all the number of connection and path pairs
+     * @param ofNodes the same, excluding child watches
+     * @param paths the watched paths, counted separately per event loop
+     * @param watchers the connections with watches
+     * @param told the number of connections notified per event
      */
     record Watches(long all, long ofNodes, long paths, long watchers, Told told) {
         public static final Watches NONE = new Watches(0, 0, 0, 0, Told.NONE);
@@ -135,7 +135,7 @@ public interface ServerReport {
         }
     }
 
-    /** How many connections were told of the same event, for each kind of event. */
+    /** The number of connections notified per event, by event type. */
     record Told(MinAvgMax created, MinAvgMax deleted, MinAvgMax changed, MinAvgMax children) {
         static final Told NONE = new Told(MinAvgMax.NONE, MinAvgMax.NONE, MinAvgMax.NONE, MinAvgMax.NONE);
 

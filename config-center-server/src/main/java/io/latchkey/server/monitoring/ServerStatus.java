@@ -13,17 +13,17 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one server tells about itself, as JSON. Unknown fields are ignored, since servers of several releases may run
- * together.
+ * The status that a server reports about itself, as JSON. Unknown fields are ignored, because a cluster may run mixed
+ * releases.
  *
  * @param serving whether it serves clients
- * @param lastZxid the last one in its history
+ * @param lastZxid the last zxid in its history
  * @param featureLevel the highest {@link Feature} level that its release supports
- * @param readOnly whether its disk is nearly full, so that it takes no writes from its clients
- * @param clockMs its time of day, in ms since 1970; 0 from a release that does not tell it
- * @param diskHangs whether a write to its journal does not end
- * @param behind on the leader, the servers that are behind; null from others, and from a release that does not tell it
- * @param dataBytesMax how much data its heap has room for; 0 from a release that does not tell it
+ * @param readOnly whether it rejects writes because its disk is nearly full
+ * @param clockMs its wall clock in epoch milliseconds, or 0 from earlier releases
+ * @param diskHangs whether a journal write is stalled
+ * @param behind the lagging servers if it is the leader; null from followers and earlier releases
+ * @param dataBytesMax the data limit of its heap, or 0 from earlier releases
  * @param memberLimits the {@code dataBytesMax} of other servers as last known to it; empty from earlier releases
  */
 public record ServerStatus(
@@ -66,7 +66,7 @@ public record ServerStatus(
                 .put("lastZxid", lastZxid)
                 .put("committedZxid", committedZxid)
                 .put("featureLevel", featureLevel)
-                .put("users", featureLevel >= Feature.USERS.level) // read by releases without feature levels
+                .put("users", featureLevel >= Feature.USERS.level) // Read by releases without feature levels.
                 .put("readOnly", readOnly)
                 .put("clockMs", clockMs)
                 .put("diskHangs", diskHangs)
@@ -113,7 +113,7 @@ public record ServerStatus(
         return json.containsKey("dataBytesMax") ? Feature.REVIEWS.level : Feature.USERS.level;
     }
 
-    /** Null if these bytes are no status. */
+    /** Returns null if the bytes are not a status. */
     public static @Nullable ServerStatus decode(byte[] bytes) {
         try {
             JsonObject json = new JsonObject(Buffer.buffer(bytes));
@@ -131,27 +131,27 @@ public record ServerStatus(
                     json.getLong("dataBytesMax", 0L),
                     memberLimits(json.getJsonObject("memberLimits", new JsonObject())));
         } catch (DecodeException | ClassCastException | IllegalArgumentException e) {
-            return null; // from another release, or damaged; nothing depends on it
+            return null; // From another release, or corrupt. Nothing depends on it.
         }
     }
 
     /**
-     * What a server lacks of all that is committed, as its leader knows it.
+     * How far a server lags behind the committed state, as known to the leader.
      *
-     * @param ms for how long it has lacked something
-     * @param transactions that it does not have on its disk; at least so many, if it lacks some of an earlier epoch too
+     * @param ms how long it has been lagging
+     * @param transactions the transactions missing from its disk; a lower bound if some belong to an earlier epoch
      */
     public record Lag(long ms, long transactions) {
-        /** Of a server that has everything, or gets it at once. */
+        /** The lag of a server that is up to date, or nearly so. */
         public static final Lag NONE = new Lag(0, 0);
 
-        /** Less is nothing to tell of: under load, something is always under way. */
+        /** Shorter lags are not reported, because something is always in flight under load. */
         private static final int MS_MIN = 1_000;
 
-        /** So that a status stays short. */
+        /** Keeps the status small. */
         private static final int SERVERS_MAX = 50;
 
-        /** Those that are behind, by id; on the leader. */
+        /** Returns the lagging servers by ID. Call on the leader. */
         static Map<Integer, Lag> of(EngineStatus leader) {
             Map<Integer, Lag> lags = new TreeMap<>();
             for (LearnerStatus l : leader.learners()) {

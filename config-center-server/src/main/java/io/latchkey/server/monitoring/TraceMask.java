@@ -5,8 +5,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What is traced of the work with clients, in ZooKeeper's bits. The lines appear if the logger of this class is set to
- * TRACE. Any thread.
+ * Selects the client activity to trace, using ZooKeeper's mask bits. Lines appear if this class's logger is set to
+ * TRACE. Thread-safe.
  */
 public final class TraceMask {
     public static final long REQUESTS = 1 << 1;
@@ -19,7 +19,7 @@ public final class TraceMask {
 
     private static final Logger log = LoggerFactory.getLogger(LOGGER_NAME);
 
-    /** ZooKeeper's default: requests, packets of servers, sessions, warnings. */
+    /** ZooKeeper's default: requests, server packets, sessions and warnings. */
     private static final long USUAL = REQUESTS | 1 << 4 | SESSIONS | 1 << 8;
 
     private final AtomicLong mask = new AtomicLong(USUAL);
@@ -33,7 +33,7 @@ public final class TraceMask {
         log.info("Set text trace mask to 0x{}", Long.toHexString(bits));
     }
 
-    /** Whether {@link #trace} would write a line of this kind. */
+    /** Returns whether {@link #trace} would log a line of this kind. */
     public boolean traces(long kind) {
         return log.isTraceEnabled() && (mask.get() & kind) != 0;
     }

@@ -8,17 +8,17 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Who watches which nodes.
+ * A list of watches by session and path.
  *
- * @param left how many watches were left out, because the list would be too long
+ * @param left the number of watches omitted to limit the length
  */
 public record WatchList(List<Watching> watching, long left) {
-    /** How many watches are listed. That is enough to find a problem, and it takes only a moment. */
+    /** The maximum number of watches listed, which is enough for diagnosis and quick to produce. */
     public static final int LISTED_MAX = 100_000;
 
     public record Watching(long sessionId, List<String> paths) {}
 
-    /** Joins several lists, up to the allowed length. */
+    /** Merges several lists, up to the maximum length. */
     public static WatchList of(List<WatchList> parts) {
         List<Watching> all = new ArrayList<>();
         long left = 0;
@@ -51,7 +51,7 @@ public record WatchList(List<Watching> watching, long left) {
         return sessions;
     }
 
-    /** The text that the words {@code wchc} and {@code wchp} answer. */
+    /** Returns the output of {@code wchc} or {@code wchp}. */
     public String text(boolean byPath) {
         StringBuilder out = new StringBuilder();
         if (byPath) {

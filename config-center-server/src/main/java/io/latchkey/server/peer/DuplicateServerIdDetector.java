@@ -10,13 +10,13 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Notices when two servers bear one id: somebody comes under the id of a server that is linked and alive, again and
- * again. Once or twice is usual: both servers have dialed, or one has lost its end of the link and the other does not
- * know yet. Belongs to the loop of the links, but for {@link #found}.
+ * Detects two servers with the same ID, from repeated connections under the ID of a linked, live server. One or two are
+ * normal: both servers may dial, or one may have lost its end of the link before the other notices. Confined to the
+ * event loop of the links, except for {@link #found}.
  */
 final class DuplicateServerIdDetector {
     private static final int MEETINGS_MIN = 3;
-    /** In a row. They last longer than a link whose other end is gone. */
+    /** The number of consecutive rejections, which together outlast a half-open link. */
     private static final int REFUSALS_MIN = 20;
 
     private static final long FORGET_NANOS = TimeUnit.MINUTES.toNanos(1);
@@ -28,11 +28,11 @@ final class DuplicateServerIdDetector {
     private final Map<Integer, Meetings> met = new HashMap<>();
     private final Map<Integer, Integer> refusals = new HashMap<>();
 
-    /** Of those who come under one id. */
+    /** The conflicts recorded for one ID. */
     private static final class Meetings {
         private int count;
         private long lastNanos;
-        /** Who was turned away last, until the server that is linked shows that it is alive. */
+        /** The last rejected address, pending evidence that the linked server is alive. */
         private @Nullable String turnedAway;
     }
 
@@ -42,7 +42,7 @@ final class DuplicateServerIdDetector {
         this.nanoClock = nanoClock;
     }
 
-    /** What people should know of it. Any thread. */
+    /** Returns the alerts. Thread-safe. */
     List<String> found() {
         return attention.now();
     }
@@ -51,12 +51,12 @@ final class DuplicateServerIdDetector {
         return met.computeIfAbsent(id, ignored -> new Meetings());
     }
 
-    /** Somebody was turned away since there is a link to that id. */
+    /** Records a connection rejected because a link to that ID exists. */
     void turnedAway(int id, String from) {
         of(id).turnedAway = from;
     }
 
-    /** The server that is linked has said something. */
+    /** Records a message from the linked server. */
     void alive(int id, String at) {
         Meetings meetings = met.get(id);
         if (meetings != null && meetings.turnedAway != null) {
@@ -66,12 +66,12 @@ final class DuplicateServerIdDetector {
         }
     }
 
-    /** The link is down, so whoever was turned away may have been the same server. */
+    /** The link is down, so the rejected connection may have come from the same server. */
     void lost(int id) {
         of(id).turnedAway = null;
     }
 
-    /** Somebody has come under the id of a server that is linked. */
+    /** Records a connection under the ID of a linked server. */
     void meet(int id, String from, String at) {
         Meetings meetings = of(id);
         long now = nanoClock.getAsLong();
@@ -84,7 +84,7 @@ final class DuplicateServerIdDetector {
         }
     }
 
-    /** Another server has refused this one since it has a link to this id. */
+    /** Records that another server rejected this one because it already has a link to this ID. */
     void refusedBy(int server) {
         if (refusals.merge(server, 1, Integer::sum) >= REFUSALS_MIN) {
             tell(

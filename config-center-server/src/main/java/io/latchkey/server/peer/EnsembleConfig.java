@@ -5,12 +5,12 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The servers of an ensemble, by id, as the configuration of one of them names them. */
+/** The cluster's servers by ID, as listed in one server's configuration. */
 public record EnsembleConfig(Map<Integer, PeerAddress> servers) {
-    /** Server ids go from 1 to this. */
+    /** Server IDs range from 1 to this value. */
     public static final int SERVERS_MAX = 254;
 
-    /** @throws IllegalArgumentException if there is none, or an id is not within 1 to 254 */
+    /** @throws IllegalArgumentException if there are no servers, or an ID is outside 1 to 254 */
     public EnsembleConfig {
         if (servers.isEmpty()) {
             throw new IllegalArgumentException("a cluster must have at least one server");
@@ -23,7 +23,7 @@ public record EnsembleConfig(Map<Integer, PeerAddress> servers) {
         servers = Collections.unmodifiableMap(new TreeMap<>(servers));
     }
 
-    /** The address of a server; null if the ensemble has no such id. */
+    /** Returns a server's address, or null if the ID is unknown. */
     public @Nullable PeerAddress addressOf(int id) {
         return servers.get(id);
     }

@@ -4,15 +4,15 @@ import io.netty.buffer.ByteBuf;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Cuts a stream of bytes into frames: four bytes of length, big-endian, then so many bytes. A frame with the highest
- * bit set in its length has the peer's status, see {@link PeerStatus}; all others are for the engine. Frames are copied
- * out of the stream, whose memory is used again. Not thread-safe.
+ * Splits a byte stream into frames, each prefixed with a four-byte big-endian length. If the length's highest bit is
+ * set, the frame carries a {@link PeerStatus}; all others are for the engine. Frames are copied out, because the
+ * stream's buffers are reused. Not thread-safe.
  */
 final class FrameDecoder {
-    /** Bytes of length in front of each frame. */
+    /** The size of the length prefix. */
     static final int HEADER_BYTES = Integer.BYTES;
 
-    /** This bit of the length marks a status. */
+    /** The length bit that marks a status frame. */
     static final int STATUS_BIT = 1 << 31;
 
     private int bytesMax;
@@ -22,13 +22,13 @@ final class FrameDecoder {
     private FrameMac seal = FrameMac.none();
     private byte[] checkValue = {};
     private byte @Nullable [] frame;
-    private int frameBytes; // of it and its check value
+    private int frameBytes; // Includes the MAC.
 
     FrameDecoder(int bytesMax) {
         this.bytesMax = bytesMax;
     }
 
-    /** Sets the limits, and what seals frames, from the next frame on. Until then no status is accepted. */
+    /** Sets the limits and the MAC for subsequent frames. Status frames are rejected until this is called. */
     void limit(int bytesMax, int statusBytesMax, FrameMac seal) {
         this.bytesMax = bytesMax;
         this.statusBytesMax = statusBytesMax;
@@ -37,8 +37,7 @@ final class FrameDecoder {
     }
 
     /**
-     * @throws ProtocolException if a length is beyond the limit, and nothing was allocated for it; or if a check value
-     *     is wrong
+     * @throws ProtocolException if a MAC is invalid or a length exceeds the limit, which is checked before allocating
      */
     void feed(ByteBuf bytes, Sink sink) throws ProtocolException {
         while (bytes.isReadable() && sink.open()) {
@@ -81,11 +80,11 @@ final class FrameDecoder {
         frameBytes = 0;
     }
 
-    /** Where frames go. */
+    /** Receives decoded frames. */
     interface Sink {
         void frame(byte[] frame, boolean isStatus) throws ProtocolException;
 
-        /** False when no more frames are wanted: the rest of the bytes is dropped. */
+        /** Returns false to discard the remaining bytes. */
         boolean open();
     }
 }

@@ -6,9 +6,9 @@ import javax.crypto.Mac;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A check value behind each frame of one direction of one link, over the frame, its kind and number. So nobody between
- * two servers can change, repeat, drop or reorder frames unnoticed. The frames are not encrypted. Without a secret
- * there are no check values. Not thread-safe; frames are to be sealed in the order in which they are sent.
+ * Authenticates the frames of one direction of a link with a MAC over each frame, its kind and its sequence number.
+ * This detects modified, replayed, dropped and reordered frames. Frames are not encrypted, and there is no MAC without
+ * a secret. Not thread-safe; frames must be signed in sending order.
  */
 final class FrameMac {
     private static final int MAC_BYTES = 16;
@@ -29,17 +29,17 @@ final class FrameMac {
         return new FrameMac(PeerSecret.hmac(key));
     }
 
-    /** How many bytes the check value adds to a frame. */
+    /** Returns the number of bytes that the MAC adds to a frame. */
     int bytes() {
         return mac == null ? 0 : MAC_BYTES;
     }
 
-    /** The check value of the next frame. */
+    /** Returns the MAC of the next frame. */
     byte[] seal(byte[] frame, boolean isStatus) {
         return mac == null ? NOTHING : next(mac, isStatus, frame);
     }
 
-    /** @throws ProtocolException if that is not the check value of the next frame */
+    /** @throws ProtocolException if the value is not the MAC of the next frame */
     void check(byte[] frame, boolean isStatus, byte[] value) throws ProtocolException {
         if (mac != null && !PeerSecret.same(next(mac, isStatus, frame), value)) {
             throw new ProtocolException("the frame failed its integrity check");

@@ -13,15 +13,13 @@ import io.vertx.core.net.NetSocket;
 import java.io.IOException;
 import java.nio.channels.ClosedChannelException;
 
-/**
- * A connection that carries frames. Belongs to one event loop, on which all of its methods are called and call back.
- */
+/** A framed connection. Confined to one event loop, on which its methods and callbacks run. */
 final class FrameSocket extends ChannelInboundHandlerAdapter implements FrameDecoder.Sink {
-    /** The reason when the other end closed in order. */
+    /** The reason reported for an orderly close by the peer. */
     static final String CLOSED = "the connection was closed";
 
     private final Channel channel;
-    /** The other end, for the log. */
+    /** The remote address, for logging. */
     final String remote;
 
     private final FrameDecoder decoder;
@@ -34,15 +32,15 @@ final class FrameSocket extends ChannelInboundHandlerAdapter implements FrameDec
         this.remote = String.valueOf(socket.remoteAddress());
         this.decoder = new FrameDecoder(frameBytesMax);
         this.listener = first;
-        // in the place of Vert.x's own handler, which would copy all bytes once more, both ways
+        // Replace Vert.x's handler, which would copy all bytes again in both directions.
         ofVertx.pipeline().replace(ofVertx.name(), "frames", this);
     }
 
-    /** The reason for the log, in one line. It has no text that the peer has chosen. */
+    /** Returns a one-line reason for the log, without any peer-controlled text. */
     static String reason(Throwable e) {
         for (Throwable each = e; each != null; each = each.getCause()) {
             if (each instanceof NotSslRecordException) {
-                return "the peer does not use TLS"; // the exception message contains untrusted bytes
+                return "the peer does not use TLS"; // The exception message contains untrusted bytes.
             }
             if (each instanceof ClosedChannelException || isReset(each)) {
                 return CLOSED;
@@ -55,7 +53,7 @@ final class FrameSocket extends ChannelInboundHandlerAdapter implements FrameDec
         return e instanceof IOException && String.valueOf(e.getMessage()).contains("Connection reset");
     }
 
-    /** Sets another listener, from the next frame on. That frame may be in the bytes that have come already. */
+    /** Replaces the listener, starting with the next frame, which may already be buffered. */
     void listen(Listener next, int frameBytesMax, int statusBytesMax, FrameMac seal) {
         listener = next;
         decoder.limit(frameBytesMax, statusBytesMax, seal);
@@ -84,7 +82,7 @@ final class FrameSocket extends ChannelInboundHandlerAdapter implements FrameDec
         lost(reason(cause));
     }
 
-    /** Tells the listener only once, however many reasons there are. */
+    /** Notifies the listener at most once. */
     private void lost(String why) {
         if (open) {
             destroy();
@@ -92,7 +90,7 @@ final class FrameSocket extends ChannelInboundHandlerAdapter implements FrameDec
         }
     }
 
-    /** Sends one frame as it is. */
+    /** Sends one frame without a MAC. */
     void send(byte[] frame) {
         write(encoded(frame));
     }
@@ -103,32 +101,29 @@ final class FrameSocket extends ChannelInboundHandlerAdapter implements FrameDec
                 .writeBytes(frame);
     }
 
-    /** For {@link #write}, which gives it back. */
+    /** Allocates a buffer for {@link #write}, which releases it. */
     ByteBuf buffer(int bytes) {
         return channel.alloc().directBuffer(bytes);
     }
 
-    /** Writes whole frames with their lengths. If that fails, the connection is lost. */
+    /** Writes complete, length-prefixed frames. A failure closes the connection. */
     void write(ByteBuf frames) {
         var unused = channel.writeAndFlush(frames, channel.voidPromise());
     }
 
-    /** Bytes that were written, and that the operating system does not have yet. Any thread. */
+    /** Returns the written bytes that the OS has not accepted yet. Thread-safe. */
     long unwritten() {
         ChannelOutboundBuffer waiting = channel.unsafe().outboundBuffer();
         return waiting == null ? 0 : waiting.totalPendingWriteBytes();
     }
 
-    /** Sends a last frame and closes when it is written. The listener is not called any more. */
+    /** Sends a final frame and closes once it is written. The listener is not called again. */
     void sendAndClose(byte[] frame) {
         open = false;
         var unused = channel.writeAndFlush(encoded(frame)).addListener(ChannelFutureListener.CLOSE);
     }
 
-    /**
-     * Closes at once, even if frames wait to be written. The normal close of a socket would wait for a peer that does
-     * not read.
-     */
+    /** Closes immediately, discarding pending frames. A normal close would wait for a peer that is not reading. */
     void destroy() {
         open = false;
         var unused = channel.close();
@@ -144,20 +139,21 @@ final class FrameSocket extends ChannelInboundHandlerAdapter implements FrameDec
         return open;
     }
 
-    /** The same without the port, which is another one for each connection. */
+    /** Returns the remote host without the port, which differs per connection. */
     String remoteHost() {
         return remote.replaceFirst(":\\d+$", "");
     }
 
-    /** Gets what comes from a socket. */
+    /** Receives the socket's frames and failures. */
     interface Listener {
         /**
-         * @param isStatus whether it is not for the engine; never before {@link #listen} has allowed for it
-         * @throws ProtocolException to have the connection closed
+         * @param isStatus whether this is a status frame rather than an engine frame; never true until {@link #listen}
+         *     allows it
+         * @throws ProtocolException to close the connection
          */
         void onFrame(byte[] frame, boolean isStatus) throws ProtocolException;
 
-        /** The connection is lost, and this side did not close it. Nothing is called after this. */
+        /** Called when the connection is lost without this side closing it. No calls follow. */
         void onLost(String why);
     }
 }

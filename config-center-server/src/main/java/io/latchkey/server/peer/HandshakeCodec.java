@@ -6,13 +6,12 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Messages of the handshake as bytes: magic number, kind, fields in the order of the records; all numbers big-endian.
- * Every length is checked before anything is allocated, and a message may not be followed by anything. Magic number,
- * kinds, and where the versions are, stay the same in every version; the rest of a hello has the form of the oldest
- * version that it offers.
+ * Encodes handshake messages as a magic number, a kind and the record's fields in order, with big-endian numbers. Every
+ * length is checked before allocation, and trailing bytes are rejected. The magic number, the kinds and the position of
+ * the versions never change; the rest of a hello uses the format of the oldest version that it offers.
  */
 final class HandshakeCodec {
-    /** Longer than any message of the handshake, and too short for a stranger to do harm with. */
+    /** Larger than any handshake message, and too small for an unauthenticated peer to abuse. */
     static final int MESSAGE_BYTES_MAX = 512;
 
     private static final int MAGIC = 0x4c4b5052;
@@ -79,10 +78,7 @@ final class HandshakeCodec {
         }
     }
 
-    /**
-     * If this server speaks none of the offered versions, it reads nothing behind the version numbers, whose meaning it
-     * can't know.
-     */
+    /** If no offered version is supported, nothing after the version numbers is read, because its format is unknown. */
     private static HandshakeMessage hello(ByteBuffer in) throws ProtocolException {
         ProtocolVersions versions = versions(in);
         if (versions.newestInCommonWith(ProtocolVersions.SPOKEN) == 0) {
@@ -96,7 +92,7 @@ final class HandshakeCodec {
         out.putShort((short) versions.min()).putShort((short) versions.max());
     }
 
-    /** Version 1 did not offer a range of versions: it has a zero in the place of the newest one. */
+    /** Version 1 offered no range and has a zero where the newest version is. */
     private static ProtocolVersions versions(ByteBuffer in) {
         int min = in.getShort();
         int max = in.getShort();
@@ -131,7 +127,7 @@ final class HandshakeCodec {
         return proof;
     }
 
-    /** Names reach the log, so only characters that a name may have are accepted. */
+    /** Cluster names are logged, so only valid name characters are accepted. */
     private static String cluster(ByteBuffer in) {
         byte[] name = new byte[in.get() & 0xff];
         in.get(name);

@@ -1,23 +1,23 @@
 package io.latchkey.server.peer;
 
 /**
- * The messages before a link is up. The dialer says {@link Hello}; the acceptor answers {@link Welcome} or
- * {@link Refused}; the dialer ends with {@link Ready}, and the link is up.
+ * The messages that establish a link. The dialer sends {@link Hello}, the acceptor responds with {@link Welcome} or
+ * {@link Refused}, and the dialer finishes with {@link Ready}.
  */
 sealed interface HandshakeMessage {
     int NONCE_BYTES = 32;
 
     /**
-     * @param to the id that the dialer expects to meet
+     * @param to the server ID that the dialer expects
      * @param secret whether the dialer has a shared secret
-     * @param cluster name of the dialer's ensemble
+     * @param cluster the dialer's cluster name
      */
     record Hello(ProtocolVersions versions, int from, int to, boolean secret, byte[] nonce, String cluster)
             implements HandshakeMessage {}
 
     /**
-     * @param version of all that follows on this connection
-     * @param proof that the acceptor knows the secret; empty without one
+     * @param version the protocol version for the rest of the connection
+     * @param proof proves that the acceptor knows the secret; empty if there is none
      */
     record Welcome(int version, int from, int to, byte[] nonce, byte[] proof) implements HandshakeMessage {
         Welcome withProof(byte[] proof) {
@@ -25,16 +25,13 @@ sealed interface HandshakeMessage {
         }
     }
 
-    /** @param versions of the server that refuses */
+    /** @param versions the versions that the rejecting server supports */
     record Refused(Refusal why, ProtocolVersions versions) implements HandshakeMessage {}
 
-    /** @param proof that the dialer knows the secret; empty without one */
+    /** @param proof proves that the dialer knows the secret; empty if there is none */
     record Ready(byte[] proof) implements HandshakeMessage {}
 
-    /**
-     * Why a server refuses a link to another one. Only the code is sent: the details are for the log of the server that
-     * refuses.
-     */
+    /** The reason for rejecting a link. Only the code is sent; the rejecting server logs the details. */
     enum Refusal {
         VERSION(1, "no common peer protocol version; run the same Latchkey version on both servers"),
         CLUSTER(2, "cluster name mismatch; check the address and peers.cluster on both servers"),
@@ -47,7 +44,7 @@ sealed interface HandshakeMessage {
                         + " have the same ID");
 
         final int code;
-        /** What to tell the operator of the refused server. */
+        /** Advice for the operator of the rejected server. */
         final String advice;
 
         Refusal(int code, String advice) {

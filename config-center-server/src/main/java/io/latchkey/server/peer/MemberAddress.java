@@ -4,16 +4,16 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Where a server is, as the ensemble remembers it: {@code host:peerPort:electionPort[;[clientHost:]clientPort]}, as
- * ZooKeeper writes it. The servers use only one port for everything. The election port is there because ZooKeeper's
- * clients can't read an entry without one.
+ * A member's stored address, in ZooKeeper's format: {@code host:peerPort:electionPort[;[clientHost:]clientPort]}.
+ * Latchkey uses a single peer port. The election port exists only because ZooKeeper clients cannot parse an entry
+ * without one.
  *
- * @param clients where clients connect, {@code port} or {@code host:port}; empty if that is not known
+ * @param clients the client address, {@code port} or {@code host:port}, or empty if unknown
  */
 public record MemberAddress(PeerAddress peers, int electionPort, String clients) {
     private static final String FORM = "must be host:port, or host:peerPort:electionPort;[clientHost:]clientPort";
     private static final int PORT_MAX = 65_535;
-    /** The distance between the peer port and the election port in the examples of ZooKeeper's documentation. */
+    /** The offset from the peer port to the election port in ZooKeeper's documented examples. */
     private static final int USUAL_STEP = 1_000;
 
     public MemberAddress {
@@ -38,15 +38,15 @@ public record MemberAddress(PeerAddress peers, int electionPort, String clients)
         }
     }
 
-    /** An address whose election port is made up: nobody listens there. */
+    /** Creates an address with a placeholder election port. */
     public static MemberAddress of(PeerAddress peers, String clients) {
         int port = peers.port();
         return new MemberAddress(peers, port + USUAL_STEP <= PORT_MAX ? port + USUAL_STEP : port - USUAL_STEP, clients);
     }
 
     /**
-     * @param text {@code host:port}, or the whole form
-     * @throws IllegalArgumentException with a message that says what is right
+     * @param text {@code host:port} or the full format
+     * @throws IllegalArgumentException with a message that describes the syntax
      */
     public static MemberAddress parse(String text) {
         int semicolon = text.indexOf(';');
@@ -59,18 +59,18 @@ public record MemberAddress(PeerAddress peers, int electionPort, String clients)
         return fields.size() == 2 ? of(peers, clients) : new MemberAddress(peers, port(fields.get(2)), clients);
     }
 
-    /** Host of the address for clients; empty if there is none. */
+    /** Returns the host of the client address, or an empty string. */
     public String clientHost() {
         List<String> fields = fields(clients);
         return fields.size() == 2 ? fields.get(0) : "";
     }
 
-    /** Port of the address for clients; empty if that is not known. */
+    /** Returns the port of the client address, or an empty string. */
     public String clientPort() {
         return clients.isEmpty() ? "" : last(fields(clients));
     }
 
-    /** Splits at colons, but not within the brackets of an IPv6 address. The brackets are removed. */
+    /** Splits at the colons outside the brackets of an IPv6 address, and removes the brackets. */
     public static List<String> fields(String text) {
         return Arrays.stream(text.split(":(?![^\\[]*\\])", -1))
                 .map(field -> PeerAddress.withoutBrackets(field.strip()))

@@ -5,9 +5,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a server listens for its peers.
+ * The address of a server's peer port.
  *
- * @param host a name or an address, IPv6 without brackets
+ * @param host a host name or IP address, without brackets for IPv6
  * @param port 1 to 65535
  */
 public record PeerAddress(String host, int port) {
@@ -19,7 +19,7 @@ public record PeerAddress(String host, int port) {
         if (host.isEmpty() || host.length() > HOST_CHARS_MAX) {
             throw new IllegalArgumentException("a host name must have 1 to " + HOST_CHARS_MAX + " characters");
         }
-        // names of other servers reach the log, and must have no characters that could control a terminal
+        // Peer host names are logged, so they must not contain terminal control characters.
         if (!host.chars().allMatch(c -> c > ' ' && c <= '~')) {
             throw new IllegalArgumentException("a host name must consist of printable ASCII characters without spaces");
         }
@@ -28,19 +28,19 @@ public record PeerAddress(String host, int port) {
         }
     }
 
-    /** Whether this means all addresses of the host. A server can listen there, but others can't dial it. */
+    /** Returns whether this is a wildcard address, which can be bound but not dialed. */
     public boolean wildcard() {
         return WILDCARDS.contains(host);
     }
 
-    /** Whether only this machine can reach a port at {@code host}. */
+    /** Returns whether {@code host} is reachable only from this machine. */
     public static boolean loopback(String host) {
         return LOOPBACKS.contains(host.toLowerCase(Locale.ROOT)) || host.matches("127(\\.\\d{1,3}){3}");
     }
 
     /**
-     * @param text {@code host:port}, an IPv6 address in brackets
-     * @throws IllegalArgumentException if it is not
+     * @param text {@code host:port}, with an IPv6 address in brackets
+     * @throws IllegalArgumentException if the text is malformed
      */
     public static PeerAddress parse(String text) {
         int colon = text.lastIndexOf(':');
@@ -52,13 +52,13 @@ public record PeerAddress(String host, int port) {
         return new PeerAddress(plain, Integer.parseInt(text.substring(colon + 1)));
     }
 
-    /** An IPv6 address as programs want it. */
+    /** Strips the brackets from an IPv6 address. */
     public static String withoutBrackets(String host) {
         return host.startsWith("[") && host.endsWith("]") ? host.substring(1, host.length() - 1) : host;
     }
 
     /**
-     * Whether both may mean the same place. A server may give a wildcard as its own address, and others know it by its
+     * Returns whether both may denote the same endpoint. A server may use a wildcard for itself while others use its
      * name.
      */
     boolean agreesWith(PeerAddress other) {
@@ -70,7 +70,7 @@ public record PeerAddress(String host, int port) {
         return LOOPBACKS.contains(lower) ? "localhost" : lower;
     }
 
-    /** An address and a port, if there is one, as people and programs write them: IPv6 in brackets. */
+    /** Formats a host and an optional port, with IPv6 in brackets. */
     public static String text(String host, @Nullable Integer port) {
         return host.indexOf(':') >= 0 ? "[" + host + "]:" + port : host + ":" + port;
     }

@@ -3,14 +3,14 @@ package io.latchkey.server.peer;
 import java.util.Objects;
 
 /**
- * The configuration of the links of one server.
+ * The configuration of one server's peer links.
  *
- * @param self this server's id, one of the ensemble's
- * @param bindAddress where to listen; the port is the one in {@code ensemble}
- * @param ensemble whom to dial until the ensemble itself says who belongs to it
- * @param trust how peers prove who they are
- * @param frameBytesMax a longer frame breaks the link
- * @param unsentBytesMax a link whose peer leaves more than this unread is broken
+ * @param self this server's ID, which must be in {@code ensemble}
+ * @param bindAddress the bind address; the port comes from {@code ensemble}
+ * @param ensemble the servers to dial until the committed membership is known
+ * @param trust how peers authenticate
+ * @param frameBytesMax the maximum frame size; a larger frame closes the link
+ * @param unsentBytesMax the maximum unread backlog before the link is closed
  */
 public record PeerConfig(
         int self,
@@ -30,7 +30,7 @@ public record PeerConfig(
         }
     }
 
-    /** The same, but room for at least one frame. */
+    /** Returns a copy with this limit, raised to fit at least one frame. */
     public PeerConfig withUnsentBytesMax(long bytes) {
         return new PeerConfig(
                 self, ensemble, bindAddress, trust, frameBytesMax, Math.max(bytes, frameBytesMax), timing);
@@ -46,17 +46,16 @@ public record PeerConfig(
     }
 
     /**
-     * Time limits and pauses, in milliseconds.
+     * Timeouts and intervals, in milliseconds.
      *
-     * @param retryMin before the first new attempt to dial; doubled with each that fails, up to {@code retryMax}
-     * @param connect for a TCP connect
-     * @param handshake from connect to link
-     * @param status pause between two times that the status is sent
-     * @param farewell how long a link stays after its server was removed from the ensemble, so that the server can
-     *                 learn of that
+     * @param retryMin the initial reconnect delay, doubled after each failure up to {@code retryMax}
+     * @param connect the TCP connect timeout
+     * @param handshake the handshake timeout
+     * @param status the status interval
+     * @param farewell how long the link to a removed member stays open, so that it learns of its removal
      */
     public record Timing(int retryMin, int retryMax, int connect, int handshake, int farewell, int status) {
-        /** The first pause is short, so that an ensemble elects a leader as soon as its servers are started. */
+        /** The initial delay is short, so that a cluster elects a leader as soon as its servers start. */
         public static final Timing DEFAULT = new Timing(20, 500, 2_000, 5_000, 5_000, 1_000);
     }
 }

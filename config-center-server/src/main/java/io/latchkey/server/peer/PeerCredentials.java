@@ -9,19 +9,19 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How servers of one ensemble recognize each other.
+ * The credentials with which the servers of a cluster authenticate each other.
  *
- * @param cluster the name of the ensemble, part of every handshake; empty: unnamed, which is a name too
- * @param secret known to all servers of the ensemble and to nobody else; null for none
- * @param tls null for connections in clear
- * @param insecure whether the operator allows links to other machines although nobody has to prove anything
+ * @param cluster the cluster name, checked in every handshake; the empty name must match too
+ * @param secret the secret shared by all servers, or null
+ * @param tls null for plaintext
+ * @param insecure whether the operator allows unauthenticated links to other hosts
  */
 public record PeerCredentials(
         String cluster, @Nullable String secret, @Nullable Tls tls, boolean insecure) {
-    /** Longest name of an ensemble, in characters. */
+    /** The maximum length of a cluster name, in characters. */
     public static final int CLUSTER_CHARS_MAX = 64;
 
-    /** Everybody who reaches the peer port and knows the ids is accepted. This is only for loopback. */
+    /** Accepts any peer that reaches the port and knows the IDs. For loopback only. */
     public static final PeerCredentials NONE = new PeerCredentials("", null, null, false);
 
     public PeerCredentials {
@@ -31,17 +31,17 @@ public record PeerCredentials(
         }
     }
 
-    /** Whether a peer has to prove anything. */
+    /** Returns whether peers must authenticate. */
     public boolean authenticates() {
         return secret != null || tls != null;
     }
 
-    /** Whether a link to this host may be made. */
+    /** Returns whether a link to this host is allowed. */
     public boolean allows(String host) {
         return PeerAddress.loopback(host) || insecure || (!cluster.isEmpty() && authenticates());
     }
 
-    /** Leaves out the secret, which must not reach a log. */
+    /** Omits the secret, which must not be logged. */
     @Override
     public String toString() {
         return (cluster.isEmpty() ? "an unnamed cluster" : "cluster " + cluster)
@@ -50,28 +50,27 @@ public record PeerCredentials(
     }
 
     /**
-     * Mutual TLS.
+     * Mutual TLS settings.
      *
-     * @param certificate of this server with its key, and the certificates of authorities between it and {@code
-     *     authority}
-     * @param authority certificates of the authorities, one of which must have signed a peer's certificate
-     * @param revoked lists of certificates that they have revoked, in PEM or DER; null if there are none
+     * @param certificate this server's certificate and key, with any intermediate CAs
+     * @param authority the CAs, one of which must have signed a peer's certificate
+     * @param revoked the CRLs in PEM or DER, or null
      */
     public record Tls(
             KeyStoreSource certificate,
             KeyStoreSource authority,
             @Nullable Path revoked) {
-        /** From files in PEM. */
+        /** Uses PEM files. */
         public Tls(Path certificate, Path key, Path authority, @Nullable Path revoked) {
             this(new KeyStoreSource(certificate, key, null), new KeyStoreSource(authority), revoked);
         }
 
-        /** Without revoked certificates. */
+        /** Uses no CRLs. */
         public Tls(Path certificate, Path key, Path authority) {
             this(certificate, key, authority, null);
         }
 
-        /** The TLS configuration of the peer port. */
+        /** Returns the TLS configuration of the peer port. */
         public ServerTls.Config port() {
             RevocationCheck check = revoked == null ? null : new RevocationCheck(revoked, false);
             return new ServerTls.Config(

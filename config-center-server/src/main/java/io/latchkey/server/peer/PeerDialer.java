@@ -15,9 +15,9 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Dials one peer until there is a link, no matter which side has made it, and again when the link is lost. The pauses
- * between attempts are short at first and get longer. A link that is lost at once does not count as success, so the
- * pauses still get longer. Belongs to the loop of the links.
+ * Dials one peer until a link exists, whichever side established it, and again whenever the link is lost. Retries use
+ * exponential backoff. A link that drops immediately does not reset the backoff. Confined to the event loop of the
+ * links.
  */
 final class PeerDialer {
     private final Context context;
@@ -38,7 +38,7 @@ final class PeerDialer {
         STOPPED
     }
 
-    /** @param addresses where the peer may be, to be tried in turns; not empty */
+    /** @param addresses the peer's candidate addresses, tried in rotation; not empty */
     PeerDialer(Context context, PeerConfig config, int peer, List<PeerAddress> addresses) {
         this.context = context;
         this.config = config;
@@ -48,9 +48,9 @@ final class PeerDialer {
     }
 
     /**
-     * What all dialers of a server share.
+     * The state shared by all dialers of a server.
      *
-     * @param tls null for connections in clear
+     * @param tls null for plaintext
      */
     record Context(
             Vertx vertx,
@@ -67,8 +67,8 @@ final class PeerDialer {
     }
 
     /**
-     * If two servers know each other, the one with the higher id dials a little earlier. So they rarely dial at the
-     * same time.
+     * Starts dialing. The server with the higher ID dials slightly earlier, so that two servers rarely dial
+     * simultaneously.
      */
     void start() {
         if (peer < config.self()) {
@@ -79,21 +79,21 @@ final class PeerDialer {
         }
     }
 
-    /** Whether a connection of this dialer is in the middle of a handshake. */
+    /** Returns whether this dialer has a handshake in progress. */
     boolean isInHandshake() {
         return stage == Stage.HANDSHAKE;
     }
 
-    /** There is a link, so an attempt that is under way is given up. */
+    /** Abandons any attempt in progress, because a link now exists. */
     void linkUp() {
         context.log().forget(kind());
         leave(Stage.LINKED);
     }
 
     /**
-     * The link is down.
+     * Handles the loss of the link.
      *
-     * @param lasted whether the link was up long enough to dial again after a short pause
+     * @param lasted whether the link was up long enough to reset the backoff
      */
     void linkDown(boolean lasted) {
         if (stage == Stage.STOPPED) {
@@ -153,8 +153,8 @@ final class PeerDialer {
     }
 
     /**
-     * Why nobody was reached at an address, and what to do about it: the messages of exceptions tell of system calls.
-     * Null if somebody was reached, so that the trouble is another one.
+     * Explains why an address was unreachable and what to do, because exception messages only name system calls.
+     * Returns null if the connection succeeded and the failure has another cause.
      */
     private static @Nullable String whyUnreachable(Throwable failure) {
         for (Throwable each = failure; each != null; each = each.getCause()) {
@@ -184,20 +184,20 @@ final class PeerDialer {
         dialLater();
     }
 
-    /** Of warnings. */
+    /** Returns the key for rate-limiting warnings. */
     private String kind() {
         return "dial " + peer;
     }
 
     private void dialLater() {
         leave(Stage.WAITING);
-        // a random part, so that servers that start together do not dial at the same time
+        // Add jitter, so that servers that start together do not dial simultaneously.
         int delayMs = waitMs / 2 + 1 + context.random().nextInt(waitMs);
         timer = context.vertx().setTimer(delayMs, fired -> dial());
         waitMs = Math.min(2 * waitMs, config.timing().retryMax());
     }
 
-    /** One connection, from hello to ready. */
+    /** One connection attempt, from hello to ready. */
     private final class Attempt implements FrameSocket.Listener {
         private final FrameSocket socket;
         private final PeerAddress address;
@@ -219,7 +219,7 @@ final class PeerDialer {
         public void onFrame(byte[] frame, boolean isStatus) throws ProtocolException {
             HandshakeMessage answer = HandshakeCodec.decode(frame);
             if (answer instanceof HandshakeMessage.Refused refused && refused.why() == Refusal.LINKED) {
-                // Usual when both dial at once: the other connection becomes the link soon.
+                // Normal when both sides dial at once. The other connection will become the link.
                 context.vertx().cancelTimer(timeoutTimer);
                 socket.destroy();
                 context.namesakes().refusedBy(peer);

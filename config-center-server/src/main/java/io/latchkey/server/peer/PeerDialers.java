@@ -11,19 +11,18 @@ import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A dialer for each server that this one knows. At first these are the servers in its own configuration. As soon as the
- * ensemble tells who its members are, only these count. Their addresses in the ensemble and in the configuration are
- * tried in turns, since a server that was away for long may know only old ones of the ensemble. A server that is no
- * member, for example because it is about to join, goes on to dial all servers of its configuration, and those members
- * to whom others introduce it. Belongs to the loop of the links.
+ * Maintains a dialer for each known server: initially those in the local configuration, and only the members once the
+ * membership is known. A member's stored and configured addresses are tried in rotation, because a server that was down
+ * for long may have outdated stored addresses. A non-member, such as a joining server, keeps dialing all configured
+ * servers and the members that others introduce to it. Confined to the event loop of the links.
  */
 final class PeerDialers {
     private final PeerConfig config;
     private final SortedMap<Integer, PeerDialer> dialers = new TreeMap<>();
     private Set<Integer> members;
-    /** Of members, as far as the ensemble knows them. */
+    /** The members' addresses, where the cluster has stored them. */
     private Map<Integer, PeerAddress> addresses = Map.of();
-    /** Where members are, as others have told this server, which was not one of them. */
+    /** The member addresses that other servers introduced while this server was not a member. */
     private final Map<Integer, PeerAddress> introduced = new TreeMap<>();
 
     private SortedMap<Integer, List<PeerAddress>> known;
@@ -41,12 +40,12 @@ final class PeerDialers {
     }
 
     /**
-     * The ensemble has changed.
+     * Applies a membership change.
      *
-     * @param members ids of its servers, including this one if it is a member
-     * @param addresses of those members whose address the ensemble knows
-     * @param linked which servers there is a link to
-     * @return the servers that have moved, or are no longer members
+     * @param members the member IDs, including this server if it is one
+     * @param addresses the stored member addresses
+     * @param linked tests whether a link to a server exists
+     * @return the servers that have moved or are no longer members
      */
     Set<Integer> changed(Set<Integer> members, Map<Integer, PeerAddress> addresses, IntPredicate linked) {
         SortedMap<Integer, List<PeerAddress>> before = known;
@@ -65,7 +64,9 @@ final class PeerDialers {
         return gone;
     }
 
-    /** Whom this server would introduce to a peer: if it is a member, and the peer is none, the other members. */
+    /**
+     * Returns the members to introduce to a peer: the other members, if this server is a member and the peer is not.
+     */
     Map<Integer, PeerAddress> membersFor(int peer) {
         Map<Integer, PeerAddress> others = new TreeMap<>();
         if (members.contains(config.self()) && !members.contains(peer)) {
@@ -76,9 +77,9 @@ final class PeerDialers {
     }
 
     /**
-     * Somebody has introduced a member to this server.
+     * Handles the introduction of a member.
      *
-     * @param linked which servers there is a link to
+     * @param linked tests whether a link to a server exists
      */
     void meet(int member, PeerAddress address, IntPredicate linked) {
         boolean valid = member >= 1 && member <= EnsembleConfig.SERVERS_MAX;
@@ -104,7 +105,7 @@ final class PeerDialers {
         }
     }
 
-    /** @param lasted as for {@link PeerDialer#linkDown} */
+    /** @param lasted see {@link PeerDialer#linkDown} */
     void linkDown(int peer, boolean lasted) {
         PeerDialer dialer = dialers.get(peer);
         if (dialer != null) {

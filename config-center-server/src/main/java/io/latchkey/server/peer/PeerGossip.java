@@ -3,11 +3,11 @@ package io.latchkey.server.peer;
 import java.util.List;
 
 /**
- * What servers tell each other often and in small pieces, beside their {@link PeerStatus}. A piece never begins like a
- * status, which is JSON; servers of earlier releases ignore it. Called on the loop of the links.
+ * Frequent, small gossip messages that servers exchange in addition to their {@link PeerStatus}. A message never starts
+ * like a status, which is JSON, so earlier releases ignore it. Called on the event loop of the links.
  */
 public interface PeerGossip {
-    /** Tells nothing and ignores what others tell. */
+    /** Sends nothing and ignores all messages. */
     PeerGossip NONE = new PeerGossip() {
         @Override
         public List<byte[]> since(int peer, long link) {
@@ -16,26 +16,26 @@ public interface PeerGossip {
 
         @Override
         public void heardNews(int peer, byte[] piece) {
-            // nobody listens
+            // Ignored.
         }
 
         @Override
         public void lostPeer(int peer) {
-            // nobody listens
+            // Ignored.
         }
     };
 
     /**
-     * What the peer does not know yet, in pieces of at most {@link PeerStatus#BYTES_MAX} bytes. They arrive in order as
-     * long as the link lasts.
+     * Returns the updates that the peer has not received, in messages of at most {@link PeerStatus#BYTES_MAX} bytes.
+     * They arrive in order while the link lasts.
      *
-     * @param link number of the present link; on a new one the peer knows nothing
+     * @param link the current link's number; on a new link, the peer has no state
      */
     List<byte[]> since(int peer, long link);
 
-    /** @param piece as the peer sent it, well-formed or not */
+    /** @param piece the message as received, possibly malformed */
     void heardNews(int peer, byte[] piece);
 
-    /** The link to this peer is down. */
+    /** Called when the link to the peer goes down. */
     void lostPeer(int peer);
 }

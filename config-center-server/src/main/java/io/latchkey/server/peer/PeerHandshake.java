@@ -4,7 +4,7 @@ import io.latchkey.server.peer.HandshakeMessage.Refusal;
 import java.security.SecureRandom;
 import org.jspecify.annotations.Nullable;
 
-/** The rules of the handshake for both sides, and the keys that follow from it. */
+/** The handshake rules for both sides, and the resulting keys. */
 record PeerHandshake(PeerConfig config, SecureRandom random) {
     HandshakeMessage.Hello hello(int to) {
         return new HandshakeMessage.Hello(
@@ -17,11 +17,11 @@ record PeerHandshake(PeerConfig config, SecureRandom random) {
     }
 
     /**
-     * Checks a {@code hello}, as far as it tells whether its sender may get a link.
+     * Checks whether the sender of a {@code hello} may establish a link.
      *
-     * @param known whether this server knows the dialer's id. Without that, the dialer needs a proof: it may be a
-     *              server that is about to join
-     * @return null if there is nothing against it
+     * @param known whether this server knows the dialer's ID; an unknown dialer, such as a joining server, must
+     *     authenticate
+     * @return null if the hello is acceptable
      */
     @Nullable
     Rejection check(HandshakeMessage.Hello hello, boolean known) {
@@ -71,7 +71,7 @@ record PeerHandshake(PeerConfig config, SecureRandom random) {
         return new HandshakeMessage.Refused(rejection.refusal(), ProtocolVersions.SPOKEN);
     }
 
-    /** @param hello that has passed {@link #check} */
+    /** @param hello a hello that passed {@link #check} */
     HandshakeMessage.Welcome welcome(HandshakeMessage.Hello hello) {
         int version = hello.versions().newestInCommonWith(ProtocolVersions.SPOKEN);
         HandshakeMessage.Welcome bare =
@@ -79,7 +79,9 @@ record PeerHandshake(PeerConfig config, SecureRandom random) {
         return bare.withProof(secret(hello, bare).acceptorProof());
     }
 
-    /** @throws ProtocolException if the handshake can't go on after this answer; the message says why */
+    /**
+     * @throws ProtocolException if the response does not allow the handshake to continue; the message gives the reason
+     */
     HandshakeMessage.Welcome accepted(HandshakeMessage.Hello hello, HandshakeMessage answer) throws ProtocolException {
         if (answer instanceof HandshakeMessage.Refused refused) {
             String versions = refused.why() == Refusal.VERSION
@@ -118,13 +120,13 @@ record PeerHandshake(PeerConfig config, SecureRandom random) {
         return nonce;
     }
 
-    /** @param detail for the log here */
+    /** @param detail the message for the local log */
     record Rejection(Refusal refusal, String detail) {}
 
     /**
-     * What both sides have agreed on for their link, as one side sees it.
+     * The negotiated link parameters, from one side's perspective.
      *
-     * @param version of the peer protocol
+     * @param version the peer protocol version
      */
     record Terms(int version, FrameMac in, FrameMac out) {}
 }

@@ -18,13 +18,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The links that are up, at most one for each peer. All methods except {@link #send} and {@link #up} are called on the
- * loop of the links, and so is the listener.
+ * The established links, at most one per peer. The listener and all methods except {@link #send} and {@link #up} run on
+ * the event loop of the links.
  */
 final class PeerLinkRegistry {
     private static final Logger log = LoggerFactory.getLogger(VertxPeerTransport.class);
 
-    /** Begins a piece that names a member and its address; neither a status nor other news begin so. */
+    /**
+     * The first byte of a message that announces a member and its address. No status or other gossip starts with it.
+     */
     private static final byte INTRODUCTION = 32;
 
     private final PeerConfig config;
@@ -56,7 +58,7 @@ final class PeerLinkRegistry {
         this.status = status;
     }
 
-    /** Sends the status of this server to all peers. */
+    /** Sends this server's status to all peers. */
     void tell() {
         byte[] own = status.own();
         for (int peer = 0; peer < links.length(); peer++) {
@@ -68,7 +70,7 @@ final class PeerLinkRegistry {
         }
     }
 
-    /** A server that is about to join may have some of them in its own list, and not the one that leads. */
+    /** A joining server may know only some members, and not the leader. */
     private void introduceMembersTo(PeerLink link) {
         if (status.serves() && link.version >= ProtocolVersions.INTRODUCTION_VERSION) {
             dialers.membersFor(link.peer)
@@ -93,7 +95,7 @@ final class PeerLinkRegistry {
         this.news = news;
     }
 
-    /** Sends each peer what is new for it. */
+    /** Sends each peer its pending gossip. */
     void tellNews() {
         for (int peer = 0; peer < links.length(); peer++) {
             PeerLink link = links.get(peer);
@@ -107,12 +109,12 @@ final class PeerLinkRegistry {
         this.listener = listener;
     }
 
-    /** Any thread. */
+    /** Thread-safe. */
     boolean up(int peer) {
         return links.get(peer) != null;
     }
 
-    /** Any thread. Frames are dropped if the peer has another link by now. */
+    /** Thread-safe. The frames are dropped if the link has since been replaced. */
     void send(int peer, long number, List<byte[]> frames) {
         PeerLink current = links.get(peer);
         if (current != null && current.number == number) {
@@ -121,10 +123,9 @@ final class PeerLinkRegistry {
     }
 
     /**
-     * Adds a link. If there is one already, both servers have dialed, or the peer has lost its end of the old link. The
-     * connection that the higher id has dialed stays. If the peer has the higher id, the new connection replaces the
-     * old one. If this server has it, the old connection stays: it is the one that this server has dialed, or it will
-     * soon be found to be dead.
+     * Adds a link. If one exists, either both servers dialed or the peer lost its end of the old link. The connection
+     * dialed by the higher ID wins. If the peer has the higher ID, the new connection replaces the old one. Otherwise
+     * the old one stays: either this server dialed it, or it will soon be detected as dead.
      */
     void add(int peer, FrameSocket socket, PeerHandshake.Terms terms) {
         Listener listener = this.listener;
@@ -190,13 +191,13 @@ final class PeerLinkRegistry {
         }
     }
 
-    /** The number of the link to {@code peer}; 0 if there is none. */
+    /** Returns the number of the link to {@code peer}, or 0 if there is none. */
     long numberOf(int peer) {
         PeerLink current = links.get(peer);
         return current == null ? 0 : current.number;
     }
 
-    /** Takes down a link, unless another one has replaced it. */
+    /** Removes a link unless it has been replaced. */
     private void down(PeerLink link, String why) {
         int peer = link.peer;
         if (!links.compareAndSet(peer, link, null)) {
@@ -214,7 +215,7 @@ final class PeerLinkRegistry {
         dialers.linkDown(peer, upMs > config.timing().retryMax());
     }
 
-    /** Closes all links; the listener is not called any more. */
+    /** Closes all links. The listener is not called again. */
     void close() {
         listener = null;
         for (int peer = 0; peer < links.length(); peer++) {
@@ -225,9 +226,9 @@ final class PeerLinkRegistry {
         }
     }
 
-    /** A link that is up. {@link #send} writes frames in the order in which they come, as long as the peer reads. */
+    /** An established link. {@link #send} writes frames in order, as long as the peer keeps reading. */
     private final class PeerLink {
-        /** A write to the socket has this much, about, if there is more. */
+        /** The approximate size of one socket write when more data is queued. */
         private static final int WRITE_BYTES = 64 << 10;
 
         private final int peer;
@@ -237,7 +238,7 @@ final class PeerLinkRegistry {
         private final FrameMac seal;
         private final long upSinceNanos = System.nanoTime();
 
-        /** Frames that the loop has not given to the socket yet. */
+        /** The frames that the event loop has not written to the socket yet. */
         private final Queue<byte[]> waiting = new ConcurrentLinkedQueue<>();
 
         private final AtomicLong waitingBytes = new AtomicLong();
@@ -246,8 +247,8 @@ final class PeerLinkRegistry {
         private volatile boolean broken;
 
         /**
-         * @param number of this link, higher than that of any before
-         * @param version of the peer protocol
+         * @param number the link's number, higher than any previous one
+         * @param version the peer protocol version
          */
         PeerLink(int peer, long number, int version, FrameSocket socket, FrameMac seal) {
             this.peer = peer;
@@ -257,16 +258,13 @@ final class PeerLinkRegistry {
             this.seal = seal;
         }
 
-        /**
-         * Any thread. If too much is unread, the link is closed, so that a peer that hangs costs a bounded amount of
-         * memory.
-         */
+        /** Thread-safe. Closes the link if too much is unread, so that a hung peer costs bounded memory. */
         void send(List<byte[]> frames) {
             if (broken) {
                 return;
             }
             long bytes = 0;
-            for (int i = 0; i < frames.size(); i++) { // without an iterator, since each turn of the engine passes here
+            for (int i = 0; i < frames.size(); i++) { // Avoid an iterator, because this runs for every engine turn.
                 byte[] frame = frames.get(i);
                 if (frame.length > config.frameBytesMax()) {
                     breakOff("a frame of " + frame.length + " bytes exceeds peers.frameBytesMax ("
@@ -292,19 +290,22 @@ final class PeerLinkRegistry {
             }
         }
 
-        /** On the loop. Whether a status, or news, would be sent now. */
+        /** Returns whether a status or gossip would be sent now. Confined to the event loop. */
         boolean hasRoom() {
             return !broken && socket.open() && waitingBytes.get() + socket.unwritten() < config.frameBytesMax();
         }
 
-        /** On the loop. If the link has much to send, the status is left out: it is not worth waiting for. */
+        /** Sends a status, unless the link is congested. Confined to the event loop. */
         void tell(byte[] status) {
             if (status.length > 0 && hasRoom()) {
                 tellSurely(status);
             }
         }
 
-        /** On the loop. For what the peer would never hear of otherwise, unless there is another link. */
+        /**
+         * Sends gossip even if the link is congested, because it would not be resent on this link. Confined to the
+         * event loop.
+         */
         void tellSurely(byte[] news) {
             ByteBuf bytes = socket.buffer(FrameDecoder.HEADER_BYTES + news.length + seal.bytes())
                     .writeInt(news.length + seal.bytes() | FrameDecoder.STATUS_BIT)
@@ -313,13 +314,13 @@ final class PeerLinkRegistry {
             socket.write(bytes);
         }
 
-        /** Frames that were given later must not be sent any more, since the peer would miss those in between. */
+        /** Discards all later frames too, because the peer would miss the ones in between. */
         private void breakOff(String why) {
             broken = true;
             loop.runOnContext(ignored -> reset(peer, number, why));
         }
 
-        /** In their order, whichever thread has sent each, and many at once. */
+        /** Writes the queued frames in batches, in order regardless of the sending thread. */
         private void writeWaiting() {
             byte[] frame = waiting.poll();
             while (frame != null && !broken && socket.open()) {
@@ -336,7 +337,7 @@ final class PeerLinkRegistry {
             }
         }
 
-        /** On the loop. */
+        /** Confined to the event loop. */
         void destroy() {
             broken = true;
             socket.destroy();

@@ -8,9 +8,9 @@ import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * For one handshake, derives a proof for each side and a key for each direction from the secret that peers share. Each
- * is the HMAC-SHA256 of a label and of the first messages of both sides, with their fresh nonces. So nobody can use
- * again what was sent earlier, in the other direction, or to another server.
+ * Derives one handshake's proofs, one per side, and keys, one per direction, from the shared secret. Each is the
+ * HMAC-SHA256 of a label and both sides' first messages with their fresh nonces, which prevents replay in a later
+ * handshake, in the other direction or to another server.
  */
 final class PeerSecret {
     static final int PROOF_BYTES = 32;
@@ -21,9 +21,9 @@ final class PeerSecret {
     private final byte[] welcome;
 
     /**
-     * @param secret null for none: then nobody has to prove anything, and frames are not sealed
-     * @param hello the dialer's message as it went over the wire
-     * @param welcome the acceptor's; its proof is left out
+     * @param secret null for none, which disables authentication and frame MACs
+     * @param hello the dialer's message as sent
+     * @param welcome the acceptor's message, whose proof is excluded
      */
     PeerSecret(@Nullable String secret, HandshakeMessage.Hello hello, HandshakeMessage.Welcome welcome) {
         this.secret = secret == null ? null : secret.getBytes(StandardCharsets.UTF_8);
@@ -47,7 +47,7 @@ final class PeerSecret {
         return seal("latchkey peer frames from dialer");
     }
 
-    /** Takes the same time, wherever the first difference is. */
+    /** Compares in constant time. */
     static boolean same(byte[] expected, byte[] given) {
         return MessageDigest.isEqual(expected, given);
     }

@@ -1,14 +1,14 @@
 package io.latchkey.server.peer;
 
 /**
- * What servers tell each other about themselves, in addition to what their engines say. It is for people who look at
- * one server and want to see all of them. Called on the loop of the links.
+ * The status that servers exchange outside the engine's protocol, so that any server can show the state of all. Called
+ * on the event loop of the links.
  */
 public interface PeerStatus {
-    /** Longest status, in bytes. */
+    /** The maximum size of a status, in bytes. */
     int BYTES_MAX = 4_096;
 
-    /** Tells nothing and ignores what others tell. */
+    /** Sends nothing and ignores all statuses. */
     PeerStatus NONE = new PeerStatus() {
         @Override
         public byte[] own() {
@@ -17,26 +17,26 @@ public interface PeerStatus {
 
         @Override
         public void heard(int peer, byte[] status) {
-            // nobody listens
+            // Ignored.
         }
 
         @Override
         public void lost(int peer) {
-            // nobody listens
+            // Ignored.
         }
     };
 
-    /** Whether this server has a leader: only then it surely knows who belongs to the ensemble. */
+    /** Returns whether this server has a leader, which guarantees that its view of the membership is current. */
     default boolean serves() {
         return false;
     }
 
-    /** The status of this server now, at most {@link #BYTES_MAX} bytes. */
+    /** Returns this server's current status, of at most {@link #BYTES_MAX} bytes. */
     byte[] own();
 
-    /** @param status as the peer sent it, well-formed or not */
+    /** @param status the status as received, possibly malformed */
     void heard(int peer, byte[] status);
 
-    /** The link to this peer is down, so its last status is out of date. */
+    /** Called when the link to the peer goes down, which makes its last status stale. */
     void lost(int peer);
 }

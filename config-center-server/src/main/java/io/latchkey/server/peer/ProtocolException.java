@@ -1,6 +1,6 @@
 package io.latchkey.server.peer;
 
-/** The other end does not speak as a peer does. */
+/** Thrown when the remote end violates the peer protocol. */
 final class ProtocolException extends Exception {
     private static final long serialVersionUID = 1;
 

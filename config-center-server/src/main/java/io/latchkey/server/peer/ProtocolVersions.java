@@ -3,21 +3,24 @@ package io.latchkey.server.peer;
 import io.latchkey.zab.runtime.PeerTransport;
 
 /**
- * The versions of the peer protocol that a server speaks. While an ensemble is upgraded, server by server, each pair of
- * servers speaks the newest version that both know.
+ * The range of peer protocol versions that a server supports. During a rolling upgrade, each pair of servers uses the
+ * newest version that both support.
  */
 record ProtocolVersions(int min, int max) {
     /**
-     * The versions that this server speaks. Version 1 is not among them: it compared the lists of servers, which may
-     * differ while members change. Version 3 has one more request that is forwarded, see
-     * {@link PeerTransport#ACQUIRE_VERSION}; 4 helps others to repair their journals, see
-     * {@link PeerTransport#REPAIR_VERSION}; 5 sends fewer frames to followers without clients, see
-     * {@link PeerTransport#IDLE_VERSION}; 6 lets followers commit sooner, see
-     * {@link PeerTransport#IF_DURABLE_VERSION}; 7 tells servers that join where the members are.
+     * The versions that this server supports. Version 1 is excluded because it compared server lists, which may differ
+     * during a membership change.
+     * <ul>
+     *   <li>3 forwards one more request type; see {@link PeerTransport#ACQUIRE_VERSION}.
+     *   <li>4 adds journal repair; see {@link PeerTransport#REPAIR_VERSION}.
+     *   <li>5 sends fewer frames to followers without clients; see {@link PeerTransport#IDLE_VERSION}.
+     *   <li>6 lets followers commit sooner; see {@link PeerTransport#IF_DURABLE_VERSION}.
+     *   <li>7 introduces the members to joining servers.
+     * </ul>
      */
     static final ProtocolVersions SPOKEN = new ProtocolVersions(2, 7);
 
-    /** The first version in which a server understands who is introduced to it. */
+    /** The first version that supports member introductions. */
     static final int INTRODUCTION_VERSION = 7;
 
     ProtocolVersions {
@@ -26,7 +29,7 @@ record ProtocolVersions(int min, int max) {
         }
     }
 
-    /** The newest that both speak; 0 if there is none. */
+    /** Returns the newest common version, or 0 if there is none. */
     int newestInCommonWith(ProtocolVersions other) {
         int newest = Math.min(max, other.max);
         return newest >= Math.max(min, other.min) ? newest : 0;

@@ -29,16 +29,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Links over TCP, one for each two servers. A connection becomes a link after a handshake in which both sides compare
- * protocol version, cluster and ids, and prove that they know the shared secret if there is one; under TLS, both have
- * shown a certificate before that.
+ * Peer links over TCP, one per pair of servers. A connection becomes a link after a handshake that compares protocol
+ * version, cluster name and IDs, and proves knowledge of the shared secret if there is one. With TLS, both sides
+ * present a certificate first.
  *
- * <p>Each server dials all servers that it knows and has no link to. So a server can join although nobody knows its
- * address yet. When two dial each other at once, only one connection becomes the link: the server with the higher id
- * turns the other one away while it has a link or is in a handshake, and a server that gets a link drops its own
- * attempt. If both connections pass the handshake nevertheless, the connection that the higher id has dialed stays.
+ * <p>Each server dials every known server that it has no link to, so a server can join before its address is known. If
+ * two servers dial each other simultaneously, only one connection becomes the link: the higher ID rejects the incoming
+ * connection while it has a link or a handshake in progress, and a server that gets a link abandons its own attempt. If
+ * both handshakes complete anyway, the connection dialed by the higher ID wins.
  *
- * <p>Everything happens on one event loop; the listener is called there.
+ * <p>All work, including the listener's callbacks, runs on one event loop.
  */
 public final class VertxPeerTransport implements PeerTransport {
     private static final Logger log = LoggerFactory.getLogger(VertxPeerTransport.class);
@@ -74,10 +74,10 @@ public final class VertxPeerTransport implements PeerTransport {
     }
 
     /**
-     * Listens for peers, and turns all of them away until {@link #start}. The calling context, if there is one, is the
-     * loop of the links.
+     * Listens for peers and rejects them until {@link #start}. The calling context, if any, becomes the event loop of
+     * the links.
      *
-     * @return fails with an IOException that names the address when it cannot listen there
+     * @return a future that fails with an IOException naming the address if it cannot be bound
      */
     public static Future<VertxPeerTransport> open(Vertx vertx, PeerConfig config) {
         Context loop = vertx.getOrCreateContext();
@@ -105,12 +105,12 @@ public final class VertxPeerTransport implements PeerTransport {
         }
     }
 
-    /** The certificates of this port and of its peers' authorities; null for links in clear. Any thread. */
+    /** Returns the port's TLS configuration, or null for plaintext links. Thread-safe. */
     public @Nullable ServerTls tls() {
         return tls;
     }
 
-    /** What people should know of the links, a sentence each. Any thread. */
+    /** Returns the alerts about the links. Thread-safe. */
     public List<String> attention() {
         return namesakes.found();
     }
@@ -127,7 +127,7 @@ public final class VertxPeerTransport implements PeerTransport {
                         e)));
     }
 
-    /** Says nothing of programs that only look whether the port is open. */
+    /** Does not log port probes. */
     private void refused(Throwable failure) {
         String why = explain(failure);
         if (!why.equals(FrameSocket.CLOSED)) {
@@ -145,10 +145,7 @@ public final class VertxPeerTransport implements PeerTransport {
         });
     }
 
-    /**
-     * Starts to exchange statuses with the peers: from time to time this server sends its own, and gets theirs. Any
-     * thread.
-     */
+    /** Starts the periodic exchange of statuses with the peers. Thread-safe. */
     public void exchange(PeerStatus status) {
         loop.runOnContext(ignored -> {
             vertx.cancelTimer(statusTimer);
@@ -157,7 +154,7 @@ public final class VertxPeerTransport implements PeerTransport {
         });
     }
 
-    /** Starts to exchange news with the peers, several times a second. Any thread. */
+    /** Starts exchanging gossip with the peers, several times per second. Thread-safe. */
     public void share(PeerGossip news) {
         loop.runOnContext(ignored -> {
             vertx.cancelTimer(newsTimer);
@@ -175,8 +172,8 @@ public final class VertxPeerTransport implements PeerTransport {
     }
 
     /**
-     * The ensemble has changed. Links to servers that have left or moved are closed after a while, so that these
-     * servers can still learn of the change. A server that still needs a link dials again.
+     * Applies a membership change. Links to servers that left or moved are closed after a delay, so that those servers
+     * can learn of the change. A server that still needs a link dials again.
      */
     @Override
     public void peersChanged(Map<Integer, String> addressById) {
@@ -216,7 +213,7 @@ public final class VertxPeerTransport implements PeerTransport {
         return null;
     }
 
-    /** When frames come over a link, the loop of the links may do the engine's turn itself. */
+    /** Lets the event loop of the links run the engine's turn when frames arrive. */
     @Override
     public boolean defer(Runnable turn) {
         return EventLoopTurnRunner.defer(loop, turn);
@@ -232,10 +229,7 @@ public final class VertxPeerTransport implements PeerTransport {
         loop.runOnContext(ignored -> links.reset(peer, link, "closed by this server"));
     }
 
-    /**
-     * Closes all links; the listener is not called any more. Waits until that is done, unless it is called on an event
-     * loop.
-     */
+    /** Closes all links. The listener is not called again. Blocks until done, unless called on an event loop. */
     @Override
     public void close() {
         Promise<Void> closed = Promise.promise();
@@ -264,7 +258,7 @@ public final class VertxPeerTransport implements PeerTransport {
         return Future.join(server.close(), client.close()).mapEmpty();
     }
 
-    /** With TLS, the one who connects must show a certificate that the authority has signed. */
+    /** With TLS, the dialer must present a certificate signed by the CA. */
     private NetServerOptions accepting() {
         NetServerOptions options = new NetServerOptions();
         options.setTcpNoDelay(true).setTcpKeepAlive(true).setReuseAddress(true);
@@ -276,9 +270,7 @@ public final class VertxPeerTransport implements PeerTransport {
         return options;
     }
 
-    /**
-     * With TLS, the dialed server must show a certificate that the authority has signed and that names the dialed host.
-     */
+    /** With TLS, the dialed server must present a certificate that is signed by the CA and names the dialed host. */
     private NetClientOptions dialing() {
         NetClientOptions options = new NetClientOptions();
         options.setTcpNoDelay(true)
@@ -293,9 +285,8 @@ public final class VertxPeerTransport implements PeerTransport {
     }
 
     /**
-     * Accepts connections that pass the handshake. Only a few may be in the handshake at a time. When there are too
-     * many, the oldest one is closed, so that strangers who only connect can't keep a peer out. Belongs to the loop of
-     * the links.
+     * Accepts connections that pass the handshake. Concurrent handshakes are limited and the oldest is evicted, so that
+     * idle unauthenticated connections cannot lock a peer out. Confined to the event loop of the links.
      */
     final class PeerAcceptor {
         static final int PENDING_MAX = 64;
@@ -314,8 +305,8 @@ public final class VertxPeerTransport implements PeerTransport {
         }
 
         /**
-         * Whether to turn away a connection that this peer has dialed, because this server already has a link to it, or
-         * is in a handshake with it. Only the server with the higher id does this.
+         * Returns whether to reject the peer's connection because a link or handshake with it already exists. Only the
+         * server with the higher ID does this.
          */
         private boolean isTaken(int peer) {
             return peer < config.self() && (links.up(peer) || dialers.isInHandshake(peer));
@@ -325,7 +316,7 @@ public final class VertxPeerTransport implements PeerTransport {
             List.copyOf(pending).forEach(PendingConnection::dismiss);
         }
 
-        /** One connection, from hello to ready. */
+        /** One incoming connection, from hello to ready. */
         private final class PendingConnection implements FrameSocket.Listener {
             private final FrameSocket socket;
             private final long timer;
@@ -385,7 +376,7 @@ public final class VertxPeerTransport implements PeerTransport {
                         new PeerHandshake.Terms(answer.version(), secret.fromDialer(), secret.fromAcceptor()));
             }
 
-            /** Refuses without a warning: both servers have dialed, and the other connection stays. */
+            /** Rejects without a warning, because both servers dialed and the other connection wins. */
             private void turnAway() {
                 leave();
                 PeerHandshake.Rejection linked = new PeerHandshake.Rejection(Refusal.LINKED, "already connected");
@@ -401,8 +392,7 @@ public final class VertxPeerTransport implements PeerTransport {
             @Override
             public void onLost(String why) {
                 leave();
-                // A peer that has a link by now just closes the connection. So does a program that only checks whether
-                // the port is open.
+                // A peer that already has a link just closes the connection, as does a port probe.
                 if (hello != null || !why.equals(FrameSocket.CLOSED)) {
                     complain(why);
                 }

@@ -1,6 +1,6 @@
 /**
- * Links to the other servers of the ensemble: which server dials, which may connect, and how frames are sent in order
- * while a link lasts.
+ * Links to the other servers of the cluster: dialing, authentication, and in-order frame delivery for the lifetime of a
+ * link.
  */
 @NullMarked
 package io.latchkey.server.peer;

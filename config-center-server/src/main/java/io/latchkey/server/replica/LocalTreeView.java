@@ -32,24 +32,24 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The committed tree as one event loop sees it. Everything on the loop is serial, so a reader needs no lock, and what
- * it sees changes only between its turns (or in {@link #catchUp}, which it calls itself).
+ * One event loop's view of the committed tree. The event loop is serial, so readers need no lock, and the view changes
+ * only between their tasks or when they call {@link #catchUp}.
  *
- * <p>Transactions are played in zxid order. For each of them, first the observers are told (they write watch events),
- * then {@link #tree} shows it, then its submitter is answered. So no reply and no read on this loop shows a change
- * before the event about it has been written.
+ * <p>Transactions are applied in zxid order. For each, the observers first write their watch events, then {@link #tree}
+ * exposes it, and then its submitter receives the response. No response or read on this event loop therefore exposes a
+ * change before its event has been written.
  *
- * <p>All methods but {@link #onBatch} must be called on the loop.
+ * <p>All methods except {@link #onBatch} must be called on the event loop.
  */
 public final class LocalTreeView implements Subscriber {
     private static final Logger log = LoggerFactory.getLogger(LocalTreeView.class);
 
     /**
-     * If more transactions wait, or more bytes, the loop is too late to play them all, and starts afresh with the
-     * newest tree.
+     * If more transactions or bytes are queued, the event loop is too far behind to apply them and skips to the latest
+     * tree.
      */
     static final int WAITING_MAX = 100_000;
-    /** Even a lazy loop is woken when this many transactions wait, so that old trees can be freed. */
+    /** Even a lazy event loop is woken when this many transactions are queued, so that old trees can be freed. */
     private static final int LAZY_MAX = 512;
 
     private static final long LAZY_BYTES_MAX = 1 << 20;
@@ -60,14 +60,14 @@ public final class LocalTreeView implements Subscriber {
     private final ZabServer engine;
     private final int waitingMax;
 
-    /** Batches on their way from the engine to the loop, at most {@code waitingMax} transactions. */
+    /** The batches queued from the engine, at most {@code waitingMax} transactions. */
     private final Queue<Batch> waiting = new ConcurrentLinkedQueue<>();
 
     private final AtomicInteger waitingTxns = new AtomicInteger();
     private final AtomicLong waitingBytes = new AtomicLong();
     /**
-     * The newest batch that found no room. Once there is one, all later batches replace it here, until the loop has
-     * taken it.
+     * The latest batch that did not fit in the queue. Once set, each later batch replaces it until the event loop takes
+     * it.
      */
     private final AtomicReference<Batch> overrun = new AtomicReference<>();
 
@@ -75,7 +75,7 @@ public final class LocalTreeView implements Subscriber {
     private volatile boolean eager = true;
     private volatile boolean hasClients;
 
-    // nearly every request goes through them, and they hardly ever change
+    // Iterated for nearly every request, and rarely modified.
     private final List<LoopObserver> observers = new CopyOnWriteArrayList<>();
     private final List<Consumer<Batch>> listeners = new CopyOnWriteArrayList<>();
     private final Set<Promise<?>> promises = new LinkedHashSet<>();
@@ -90,7 +90,9 @@ public final class LocalTreeView implements Subscriber {
         this.waitingMax = waitingMax;
     }
 
-    /** Starts to follow {@code engine} on {@code loop}; {@link #started} tells when the tree is there. Any thread. */
+    /**
+     * Subscribes to {@code engine} on {@code loop}. {@link #started} signals when the tree is available. Thread-safe.
+     */
     public static LocalTreeView attach(Context loop, ZabServer engine) {
         return attach(loop, engine, WAITING_MAX);
     }
@@ -101,33 +103,33 @@ public final class LocalTreeView implements Subscriber {
         return view;
     }
 
-    /** Stops following the engine. Submissions that are under way are not answered any more. */
+    /** Unsubscribes from the engine. In-flight submissions receive no response. */
     public void detach() {
         engine.unsubscribe(this);
         failPromises();
     }
 
-    /** Completed on the loop when the first batch is in: {@link #tree} and {@link #state} are the server's own then. */
+    /** Completes on the event loop after the first batch, when {@link #tree} and {@link #state} become valid. */
     public Future<Void> started() {
         return started.future();
     }
 
-    /** The tree that clients of this loop may be shown now. */
+    /** Returns the tree that this event loop's clients may currently see. */
     public DataTree tree() {
         return tree;
     }
 
-    /** The state of the server; not serving until {@link #started}. */
+    /** Returns the server state, which is not serving until {@link #started}. */
     public ServerState state() {
         return state;
     }
 
     /**
-     * Submits a request that does not come from a connection of the client protocol.
+     * Submits a request that does not come from a client protocol connection.
      *
-     * @return completed on the loop, when {@link #tree} shows the transaction; if the leader refuses the request, the
-     *         result in it is {@link io.latchkey.zab.tree.Result.Failed}. Fails with {@link NotServingException},
-     *         {@link ReadOnlyException} or {@link OverloadedException}.
+     * @return a future completed on the event loop once {@link #tree} contains the transaction. If the leader rejects
+     *     the request, its result is {@link io.latchkey.zab.tree.Result.Failed}. Fails with {@link
+     *     NotServingException}, {@link ReadOnlyException} or {@link OverloadedException}.
      */
     public Future<Committed> submit(Submission submission) {
         if (!state.serving()) {
@@ -151,9 +153,9 @@ public final class LocalTreeView implements Subscriber {
     }
 
     /**
-     * Whether this request is refused because the disk is nearly full. That is so for requests that add data to the
-     * tree. Requests that end a session, delete something, or only order a read are accepted as long as possible, so
-     * that locks can be given back.
+     * Returns whether the request is rejected because the disk is nearly full. This applies to requests that add data.
+     * Requests that close a session, delete data or only order a read are accepted for as long as possible, so that
+     * locks can be released.
      */
     public boolean refuses(Request request) {
         return engine.status().disk().low() && addsData(request);
@@ -171,10 +173,10 @@ public final class LocalTreeView implements Subscriber {
     }
 
     /**
-     * Waits for everything that was committed anywhere until now.
+     * Waits for everything committed in the cluster so far.
      *
-     * @return completed on the loop, with {@link #tree} when it has that. Fails with {@link NotServingException} or
-     *     {@link OverloadedException}.
+     * @return a future completed on the event loop with the resulting {@link #tree}. Fails with {@link
+     *     NotServingException} or {@link OverloadedException}.
      */
     public Future<DataTree> sync() {
         if (!state.serving()) {
@@ -195,26 +197,26 @@ public final class LocalTreeView implements Subscriber {
     }
 
     /**
-     * The same, but calls {@code handle} at the end. If the server stops serving first, {@code handle} is never called,
-     * and observers are told by {@link LoopObserver#onLost}.
+     * Syncs and then calls {@code handle}. If the server stops serving first, {@code handle} is never called and
+     * observers receive {@link LoopObserver#onLost}.
      *
-     * @return false if the engine has not accepted it
+     * @return false if the engine did not accept the request
      */
     public boolean sync(SyncHandle handle) {
         return engine.sync(new ReplyTo(this, handle));
     }
 
     /**
-     * Submits; {@code handle} is called when the request is committed. If the server stops serving first,
-     * {@code handle} is never called, and observers are told by {@link LoopObserver#onLost}.
+     * Submits a request and calls {@code handle} when it is committed. If the server stops serving first, {@code
+     * handle} is never called and observers receive {@link LoopObserver#onLost}.
      *
-     * @return false if the engine has not accepted it
+     * @return false if the engine did not accept the request
      */
     public boolean submit(Submission submission, ReplyHandle handle) {
         return engine.submit(submission, new ReplyTo(this, handle));
     }
 
-    /** The same result, completed on this view's loop, whatever thread completes the original. */
+    /** Returns a future with the same result that completes on this view's event loop. */
     public <T> Future<T> onThisLoop(Future<T> future) {
         Promise<T> back = Promise.promise();
         future.onComplete(done -> loop.runOnContext(ignored -> future.onComplete(back)));
@@ -235,9 +237,8 @@ public final class LocalTreeView implements Subscriber {
     }
 
     /**
-     * Calls {@code listener} for each batch, in order, after its replies, when {@link #tree} is the batch's. A batch
-     * whose state is not serving means that the sequence is broken: any number of transactions may be missing before
-     * the next one.
+     * Calls {@code listener} for each batch in order, after its responses, while {@link #tree} is the batch's tree. A
+     * batch whose state is not serving marks a gap: any number of transactions may be missing before the next one.
      */
     public void addListener(Consumer<Batch> listener) {
         listeners.add(listener);
@@ -248,8 +249,8 @@ public final class LocalTreeView implements Subscriber {
     }
 
     /**
-     * A loop that isn't eager is not woken for transactions that none of its own clients wait for; it must call
-     * {@link #catchUp} before it reads. Saves a wake-up for each batch on loops that have no watches.
+     * Sets whether the event loop is woken for transactions that none of its clients await. A lazy loop must call
+     * {@link #catchUp} before it reads. This saves a wakeup per batch on loops without watches.
      */
     public void setEager(boolean eager) {
         boolean before = this.eager;
@@ -259,7 +260,7 @@ public final class LocalTreeView implements Subscriber {
         }
     }
 
-    /** Whether the loop has clients, which may read at any time what others have just written. */
+    /** Sets whether the event loop has clients, which may at any time read what other clients have just written. */
     public void setHasClients(boolean hasClients) {
         this.hasClients = hasClients;
     }
@@ -269,7 +270,7 @@ public final class LocalTreeView implements Subscriber {
         return eager || hasClients;
     }
 
-    /** When this loop submits something, it may do the engine's turn itself. */
+    /** Lets this event loop run the engine's turn when it submits a request. */
     @Override
     public boolean defer(Runnable turn) {
         return EventLoopTurnRunner.defer(loop, turn);
@@ -293,11 +294,11 @@ public final class LocalTreeView implements Subscriber {
     }
 
     /**
-     * Whether somebody on this loop may wait for this batch: the submitter of a request, the caller of a sync, or a
-     * connection whose session was taken up elsewhere.
+     * Returns whether anything on this event loop may be waiting for the batch: a submitter, a sync, or a connection
+     * whose session has moved.
      */
     private boolean concerns(Batch batch) {
-        // without iterators, since each write passes here on each loop
+        // Avoid iterators, because this runs for every write on every event loop.
         List<ReplyTo> synced = batch.synced();
         for (int i = 0; i < synced.size(); i++) {
             if (synced.get(i).owner() == this) {
@@ -331,8 +332,8 @@ public final class LocalTreeView implements Subscriber {
     }
 
     /**
-     * Plays the batches that wait. Does nothing when it is called from an observer or a handle, for which the tree must
-     * not change.
+     * Applies the queued batches. Does nothing when called from an observer or a handle, for which the tree must not
+     * change.
      */
     public void catchUp() {
         if (catchingUp || (waiting.isEmpty() && overrun.get() == null)) {
@@ -358,10 +359,7 @@ public final class LocalTreeView implements Subscriber {
         }
     }
 
-    /**
-     * If playing a batch fails because of a bug, the clients of this loop lose their connections, but never get wrong
-     * data.
-     */
+    /** If a bug makes a batch fail, this event loop's clients are disconnected rather than served wrong data. */
     private void playOrSkip(Batch batch) {
         try {
             play(batch);
@@ -391,9 +389,7 @@ public final class LocalTreeView implements Subscriber {
         takeOver(batch);
     }
 
-    /**
-     * The loop does not know the transactions in between. So its clients start afresh, as after the loss of a leader.
-     */
+    /** Skips the intervening transactions, so clients must resynchronize as after the loss of a leader. */
     private void skipTo(Batch newest) {
         ServerState was = state;
         takeOver(new Batch(
@@ -425,36 +421,36 @@ public final class LocalTreeView implements Subscriber {
         }
     }
 
-    /** Waits for the result of a submission of this loop. Called on the loop, at most once. */
+    /** Receives the result of a submission. Called on the event loop, at most once. */
     public interface ReplyHandle {
         /**
-         * The submission is committed. The loop's tree is the one just after it, and its watch events have been
-         * written.
+         * Called on commit. The event loop's tree is the one immediately after the transaction, and its watch events
+         * have been written.
          */
         void onCommitted(Committed committed);
     }
 
-    /** Follows a {@link LocalTreeView} transaction by transaction. All methods are called on the loop. */
+    /** Observes a {@link LocalTreeView} one transaction at a time. All methods are called on the event loop. */
     public interface LoopObserver {
         /**
-         * Called before the view's tree shows the transaction, and before its submitter is answered: the place to send
-         * watch events.
+         * Called before the transaction is visible and before its submitter receives the response. Send watch events
+         * here.
          */
         default void beforeReply(Committed committed) {}
 
         /**
-         * The server stopped serving, or this loop has missed transactions: from now on, clients may miss changes
-         * between what they were told and the next tree. Submissions that are under way are never answered.
+         * Called when the server stops serving or this event loop misses transactions, so clients may miss changes
+         * before the next tree. In-flight submissions receive no response.
          */
         default void onLost() {}
 
-        /** All waiting batches are done: the place to flush, once for all of them. */
+        /** Called after all queued batches have been applied. Flush here, once for all of them. */
         void onCaughtUp(ServerState state);
     }
 
-    /** Waits for a sync of this loop. Called on the loop, at most once. */
+    /** Receives the completion of a sync. Called on the event loop, at most once. */
     public interface SyncHandle {
-        /** The loop's tree has everything that was committed anywhere before the sync was asked for. */
+        /** Called when the tree contains everything committed before the sync was requested. */
         void onSynced();
     }
 }

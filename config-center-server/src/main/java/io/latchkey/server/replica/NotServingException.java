@@ -1,8 +1,8 @@
 package io.latchkey.server.replica;
 
 /**
- * This server does not serve clients: it has no leader, is still synchronizing, or lost its leader before the answer
- * came.
+ * Thrown when this server is not serving clients: it has no leader, is still synchronizing, or lost its leader before
+ * responding.
  */
 public final class NotServingException extends RuntimeException {
     private static final long serialVersionUID = 1;
@@ -20,7 +20,9 @@ public final class NotServingException extends RuntimeException {
         this.outcomeUnknown = outcomeUnknown;
     }
 
-    /** True if the request was accepted and may still take effect; false if it was refused and never will. */
+    /**
+     * Returns true if the request was accepted and may still take effect, or false if it was rejected and never will.
+     */
     public boolean outcomeUnknown() {
         return outcomeUnknown;
     }

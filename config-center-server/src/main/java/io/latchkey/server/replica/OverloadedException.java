@@ -1,6 +1,6 @@
 package io.latchkey.server.replica;
 
-/** The server has too much work queued and did not accept the request. A later retry may succeed. */
+/** Thrown when the server has too much queued work to accept a request. A later retry may succeed. */
 public final class OverloadedException extends RuntimeException {
     private static final long serialVersionUID = 1;
 

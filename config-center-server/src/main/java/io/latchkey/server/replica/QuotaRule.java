@@ -14,8 +14,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Quotas as ZooKeeper's clients set them: a write beyond a soft quota is reported in the log, a write beyond a hard
- * quota is refused.
+ * Applies ZooKeeper quotas. A write that exceeds a soft quota is logged, and one that exceeds a hard quota is rejected.
  */
 public final class QuotaRule implements WriteRule {
     private static final long NO_LIMIT = -1;
@@ -32,7 +31,7 @@ public final class QuotaRule implements WriteRule {
     public @Nullable ErrorCode refuses(DataTree before, Txn op, Context context) {
         if (op instanceof Txn.Create create) {
             return refuses(before, create.path(), 1, length(create.data()));
-        } else if (op instanceof Txn.SetData set && before.quotaFor(set.path()) != null) { // rarely
+        } else if (op instanceof Txn.SetData set && before.quotaFor(set.path()) != null) { // Rare.
             ZNode node = before.node(set.path());
             return refuses(before, set.path(), 0, length(set.data()) - (node == null ? 0 : node.dataLength()));
         }
@@ -57,7 +56,7 @@ public final class QuotaRule implements WriteRule {
         return tooMany || tooLong ? ErrorCode.QUOTA_EXCEEDED : null;
     }
 
-    /** The byte limit of the quota at this path, hard or soft; negative if there is none. */
+    /** Returns the hard or soft byte limit of the quota at this path, or a negative number if there is none. */
     public static long bytesLimit(DataTree tree, String path) {
         ZNode limits = tree.node(Quotas.limitsOf(path));
         byte[] data = limits == null ? null : limits.data();
@@ -65,7 +64,7 @@ public final class QuotaRule implements WriteRule {
         return Math.max(limit(text, "bytes"), limit(text, "byteHardLimit"));
     }
 
-    /** Whether that is a reason to refuse. */
+    /** Returns whether the write must be rejected. */
     private boolean exceeds(String subject, String limits, String soft, String hard, long now) {
         long hardLimit = limit(limits, hard);
         long limit = hardLimit == NO_LIMIT ? limit(limits, soft) : hardLimit;
@@ -81,7 +80,7 @@ public final class QuotaRule implements WriteRule {
         return refused;
     }
 
-    /** Reads one limit from a text like {@code count=-1,bytes=100=;countHardLimit=5}. */
+    /** Parses one limit from text such as {@code count=-1,bytes=100=;countHardLimit=5}. */
     private static long limit(String limits, String name) {
         Matcher matcher = Pattern.compile("(?:^|[,;])" + name + "=(\\d{1,18})").matcher(limits);
         return matcher.find() ? Long.parseLong(matcher.group(1)) : NO_LIMIT;

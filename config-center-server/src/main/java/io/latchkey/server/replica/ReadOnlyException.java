@@ -1,6 +1,6 @@
 package io.latchkey.server.replica;
 
-/** The disk of this server is nearly full: it takes no writes until there is room again. Nothing was changed. */
+/** Thrown when this server rejects a write because its disk is nearly full. Nothing was changed. */
 public final class ReadOnlyException extends RuntimeException {
     private static final long serialVersionUID = 1;
 

@@ -36,18 +36,18 @@ public record ReservedPath(String path, By judgedBy) {
             new ReservedPath(ACCESS, By.SERVER),
             new ReservedPath(Request.StoreMembers.PATH, By.SERVER));
 
-    /** Whose rights count. */
+    /** The permissions that govern a path. */
     public enum By {
-        /** Those for the key that the second level below names, as in its history; the first is its namespace. */
+        /** Those of the key named by the second level, as in its history. The first level is the namespace. */
         KEY,
-        /** Those for the namespace that the first level below names, and for all of its keys what lies deeper. */
+        /** Those of the namespace named by the first level. Deeper levels require them for all of its keys. */
         NAMESPACE,
-        /** Those for all locks. */
+        /** Those of all locks. */
         LOCKS,
         SERVER
     }
 
-    /** @param name a path without the slash in front */
+    /** @param name a path without the leading slash */
     public boolean covers(String name) {
         int length = path.length() - 1;
         return name.regionMatches(0, path, 1, length) && (name.length() == length || name.charAt(length) == '/');

@@ -2,7 +2,7 @@ package io.latchkey.server.replica;
 
 import java.security.SecureRandom;
 
-/** Makes ids and passwords of new sessions. Any thread. */
+/** Generates the IDs and passwords of new sessions. Thread-safe. */
 public final class SessionIds {
     public static final int PASSWORD_BYTES = 16;
 
@@ -11,7 +11,7 @@ public final class SessionIds {
     private final SecureRandom random = new SecureRandom();
     private final int serverId;
 
-    /** @param serverId 1 to 254: the top byte of the ids, so that two servers never make the same id */
+    /** @param serverId 1 to 254; the top byte of each ID, so that two servers never generate the same one */
     public SessionIds(int serverId) {
         this.serverId = serverId;
     }

@@ -1,4 +1,4 @@
-/** The committed tree as one event loop sees it, and the way of writes from that loop to the engine and back. */
+/** One event loop's view of the committed tree, and the path of writes from that loop to the engine and back. */
 @NullMarked
 package io.latchkey.server.replica;
 

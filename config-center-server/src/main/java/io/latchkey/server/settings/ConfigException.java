@@ -3,8 +3,7 @@ package io.latchkey.server.settings;
 import java.util.List;
 
 /**
- * A configuration is wrong. The message has a line for each problem, which says where it is, what is wrong, and what is
- * right.
+ * Thrown for an invalid configuration. The message has one line per problem, with its location, the error and the rule.
  */
 public final class ConfigException extends Exception {
     private static final long serialVersionUID = 1;

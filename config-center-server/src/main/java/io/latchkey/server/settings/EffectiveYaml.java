@@ -5,14 +5,11 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Prints settings as a YAML file. A server that reads this file gets the same settings, except for secrets, which are
- * left out.
- */
+/** Prints settings as a YAML file that reproduces them, except for secrets, which are omitted. */
 public final class EffectiveYaml {
     private EffectiveYaml() {}
 
-    /** A line for each setting, with a comment that tells where its value is from. */
+    /** Prints one line per setting, with a comment that names its source. */
     public static String print(ResolvedSettings settings) {
         StringBuilder out = new StringBuilder();
         String section = "";

@@ -5,11 +5,11 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
 
-/** Why a file can't be read or written, for people: Java often says no more than its name. */
+/** Describes file errors, for which Java often reports only the file name. */
 public final class IoErrorMessages {
     private IoErrorMessages() {}
 
-    /** To be put behind the name of the file and a colon. */
+    /** Returns the reason, to follow the file name and a colon. */
     public static String why(IOException e) {
         if (e instanceof NoSuchFileException) {
             return "file not found";

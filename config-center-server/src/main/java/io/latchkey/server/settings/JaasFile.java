@@ -13,8 +13,8 @@ import javax.security.auth.login.AppConfigurationEntry;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file of JAAS, in which ZooKeeper's servers have the passwords of those who sign in by SASL:
- * {@code Server { org.apache.zookeeper.server.auth.DigestLoginModule required user_bob="..."; };}
+ * Parses the JAAS file in which ZooKeeper servers store SASL passwords: {@code Server {
+ * org.apache.zookeeper.server.auth.DigestLoginModule required user_bob="..."; };}
  */
 public final class JaasFile {
     private static final String USER = "user_";
@@ -23,9 +23,9 @@ public final class JaasFile {
     private JaasFile() {}
 
     /**
-     * The passwords by user name, at least one.
+     * Returns the passwords by user name, of which there is at least one.
      *
-     * @throws IOException saying what is wrong, without anything of what the file has
+     * @throws IOException with a reason that does not quote the file's contents
      */
     public static Map<String, String> users(Path file, String section) throws IOException {
         AppConfigurationEntry[] entries = entries(file, section);
@@ -44,7 +44,7 @@ public final class JaasFile {
         return users;
     }
 
-    /** Why nobody is found there; null if somebody is. */
+    /** Returns why no users can be read from the section, or null if there are some. */
     static @Nullable String problem(String file, String section) {
         try {
             return users(Path.of(file), section).isEmpty() ? "it defines no users" : null;
@@ -66,7 +66,7 @@ public final class JaasFile {
             }
             return entries;
         } catch (SecurityException e) {
-            // its text repeats what stands there, which may be a password
+            // The exception message quotes the file, which may contain a password.
             Matcher line = NUMBER.matcher(String.valueOf(e.getMessage()));
             throw new IOException(file + " is not a valid JAAS file"
                     + (line.find() ? ": syntax error near line " + line.group() : ""));

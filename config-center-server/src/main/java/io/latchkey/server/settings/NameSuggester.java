@@ -3,16 +3,16 @@ package io.latchkey.server.settings;
 import java.util.Collection;
 import java.util.Locale;
 
-/** Finds the known name that somebody probably meant. */
+/** Suggests the closest known name for a mistyped one. */
 public final class NameSuggester {
     private NameSuggester() {}
 
-    /** Something like {@code ; did you mean "x"?}, or nothing if no name is near. */
+    /** Returns text such as {@code ; did you mean "x"?}, or an empty string if no name is close. */
     public static String among(Collection<String> names, String given) {
         return among(names, given, Math.max(2, given.length() / 3));
     }
 
-    /** The same, but only for names that differ in at most {@code lettersMax} letters. */
+    /** Suggests only names within an edit distance of {@code lettersMax}. */
     static String among(Collection<String> names, String given, int lettersMax) {
         String nearest = "";
         int best = lettersMax + 1;
@@ -26,7 +26,7 @@ public final class NameSuggester {
         return nearest.isEmpty() ? "" : "; did you mean \"" + nearest + "\"?";
     }
 
-    /** Letters to add, drop or change to get from one word to the other. */
+    /** Returns the Levenshtein distance. */
     private static int distance(String a, String b) {
         int[] row = new int[b.length() + 1];
         for (int j = 0; j <= b.length(); j++) {

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Every setting with its final value. Each value was checked by itself. Immutable. */
+/** The final, individually validated value of every setting. Immutable. */
 public final class ResolvedSettings {
     private final Map<Setting<?>, SourcedValue> values;
     private final List<String> notices;
@@ -17,7 +17,7 @@ public final class ResolvedSettings {
         this.zooKeeperFile = zooKeeperFile;
     }
 
-    /** The value of a setting; null if nobody gave one and there is no default, or if there is to be none. */
+    /** Returns a setting's value, or null if it is unset without a default or is disabled. */
     public <T> @Nullable T find(Setting<T> setting) {
         SourcedValue given = values.get(setting);
         return given == null || setting.kind().isNone(given.text())
@@ -26,9 +26,9 @@ public final class ResolvedSettings {
     }
 
     /**
-     * The path that a server means which is started in another directory than this program.
+     * Resolves a path for a server started in a different directory from this process.
      *
-     * @param startedIn where its relative paths begin
+     * @param startedIn the base of its relative paths
      */
     public @Nullable Path find(Setting<Path> setting, Path startedIn) {
         SourcedValue given = values.get(setting);
@@ -37,7 +37,7 @@ public final class ResolvedSettings {
                 : setting.kind().parse(startedIn.resolve(given.text().strip()).toString());
     }
 
-    /** The value of a setting that has a default. */
+    /** Returns the value of a setting that has a default. */
     public <T> T get(Setting<T> setting) {
         T value = find(setting);
         if (value == null) {
@@ -46,7 +46,7 @@ public final class ResolvedSettings {
         return value;
     }
 
-    /** Where the value comes from, to begin a message with. */
+    /** Returns the source of a value, as the prefix of a message. */
     public String placeOf(Setting<?> setting) {
         SourcedValue given = values.get(setting);
         return given == null ? setting.name() : given.place();
@@ -62,23 +62,23 @@ public final class ResolvedSettings {
         return values.get(setting);
     }
 
-    /** Notices for the person who starts the server, a line each. */
+    /** Returns one-line notices for the operator. */
     public List<String> notices() {
         return notices;
     }
 
-    /** Whether a ZooKeeper configuration was read. */
+    /** Returns whether a ZooKeeper configuration was read. */
     public boolean zooKeeperFile() {
         return zooKeeperFile;
     }
 
     /**
-     * A value as somebody gave it.
+     * A raw value and its source.
      *
-     * @param place where, in words that lead the reader there
+     * @param place a human-readable location
      */
     record SourcedValue(String text, Source source, String place) {
-        /** Later sources come before earlier ones. */
+        /** Later sources take precedence over earlier ones. */
         enum Source {
             DEFAULT,
             FILE,

@@ -4,12 +4,12 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One thing that can be set, and its names: {@code client.maxPerAddress} in a file, {@code --client-max-per-address} as
- * a flag, {@code LATCHKEY_CLIENT_MAX_PER_ADDRESS} in the environment.
+ * A setting and its names: {@code client.maxPerAddress} in a file, {@code --client-max-per-address} as a flag, and
+ * {@code LATCHKEY_CLIENT_MAX_PER_ADDRESS} in the environment.
  *
- * @param name sections and key as in a file
- * @param fallback the value when nobody sets it; null for none: then {@code help} says what happens
- * @param secret not to be shown to anyone
+ * @param name the sections and key as written in a file
+ * @param fallback the default value, or null if there is none, in which case {@code help} describes the behavior
+ * @param secret whether the value must never be displayed
  */
 public record Setting<T>(
         String name, SettingType<T> kind, @Nullable String fallback, String help, boolean secret) {
@@ -21,7 +21,7 @@ public record Setting<T>(
         return Settings.ENVIRONMENT_PREFIX + words("_").toUpperCase(Locale.ROOT);
     }
 
-    /** Tells in words what a value must be. */
+    /** Describes the valid values. */
     public String expected() {
         return kind.expected();
     }

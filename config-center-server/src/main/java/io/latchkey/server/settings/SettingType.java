@@ -24,12 +24,12 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The form of a setting's text, and how it is parsed.
+ * The type of a setting: its syntax and parser.
  *
- * @param expected tells what is right, behind the words "must be"
- * @param parser throws IllegalArgumentException for anything else
- * @param maybeNone whether the word {@link #NONE} is right too
- * @param range of a whole number; null for anything else
+ * @param expected describes valid values, following the words "must be"
+ * @param parser throws IllegalArgumentException for invalid text
+ * @param maybeNone whether the word {@link #NONE} is also valid
+ * @param range the range of an integer setting, otherwise null
  */
 record SettingType<T>(
         String expected,
@@ -37,10 +37,10 @@ record SettingType<T>(
         Function<String, T> parser,
         boolean maybeNone,
         @Nullable Range range) {
-    /** Says in a file that there is to be none of a thing that has a default. */
+    /** Disables a setting that has a default. */
     static final String NONE = "none";
 
-    /** How {@link #auditLimits} writes those that are usual. */
+    /** The default limits, in the syntax of {@link #auditLimits}. */
     static final String AUDIT_LIMITS = AuditRetentionClass.usualLimits().entrySet().stream()
             .map(limit -> limit.getKey().word() + "=" + limit.getValue())
             .collect(Collectors.joining(","));
@@ -51,9 +51,12 @@ record SettingType<T>(
         this(expected, form, parser, false, null);
     }
 
-    /** The least and the greatest that are right. */
+    /** An inclusive range. */
     record Range(long min, long max) {
-        /** What is right and nearest to a whole number of any length; null if it is right itself, or no such number. */
+        /**
+         * Returns the nearest valid value to an integer of any length, or null if the text is in range or not an
+         * integer.
+         */
         @Nullable
         String nearest(String text) {
             if (!text.strip().matches("[+-]?\\d{1,100}")) {
@@ -65,7 +68,7 @@ record SettingType<T>(
         }
     }
 
-    /** How a value is written in YAML. */
+    /** The YAML form of a value. */
     enum Form {
         PLAIN,
         QUOTED,
@@ -73,12 +76,12 @@ record SettingType<T>(
         MAP
     }
 
-    /** @throws IllegalArgumentException if the text is not as expected */
+    /** @throws IllegalArgumentException if the text is invalid */
     T parse(String text) {
         return parser.apply(text.strip());
     }
 
-    /** The same, or the word {@link #NONE}. */
+    /** Returns a type that also accepts {@link #NONE}. */
     SettingType<T> orNone() {
         return new SettingType<>(expected + ", or " + NONE, form, parser, true, range);
     }
@@ -125,8 +128,8 @@ record SettingType<T>(
     }
 
     /**
-     * Refuses what was certainly meant otherwise: quotes, a port, a URL or the next server as part of the name. A hosts
-     * file or a DNS server may know names with any other character.
+     * Rejects only obvious mistakes in a host name: quotes, a port, a URL or a second server. A hosts file or DNS
+     * server may define names with any other character.
      */
     private static String reachable(String host) {
         boolean name = host.indexOf(':') < 0;
@@ -140,7 +143,7 @@ record SettingType<T>(
         return new SettingType<>("a host and port, such as siem.example:6514", Form.QUOTED, PeerAddress::parse);
     }
 
-    /** @param charsMin a shorter text is refused */
+    /** @param charsMin the minimum length */
     static SettingType<String> text(int charsMin, int charsMax) {
         return text(
                 "a string of " + charsMin + " to " + charsMax + " characters",
@@ -148,7 +151,7 @@ record SettingType<T>(
                 text -> text.length() >= charsMin && text.length() <= charsMax);
     }
 
-    /** A name that people, a log and a file system can all deal with. */
+    /** A name that is safe for display, logs and file systems. */
     static SettingType<String> name(int charsMax) {
         return text(
                 "1 to " + charsMax + " letters, digits, dots, hyphens or underscores",
@@ -156,7 +159,7 @@ record SettingType<T>(
                 text -> text.length() <= charsMax && text.matches("[A-Za-z0-9._-]+"));
     }
 
-    /** The form that ACLs of ZooKeeper's scheme digest use. */
+    /** An ID in the format of ZooKeeper's digest ACL scheme. */
     static SettingType<String> digest() {
         return text(
                 "user:digest, where the digest is 28 characters of Base64",
@@ -209,7 +212,7 @@ record SettingType<T>(
                     Set<String> networks = text.isBlank()
                             ? Set.of()
                             : Set.copyOf(List.of(text.strip().split("\\s*,\\s*")));
-                    TrustedProxies.of(networks); // refuses what is neither
+                    TrustedProxies.of(networks); // Throws for an invalid address or network.
                     return networks;
                 });
     }
@@ -231,7 +234,7 @@ record SettingType<T>(
                 .orElseThrow(() -> new WrongPart("\"" + word + "\" is not one of them"));
     }
 
-    /** Which limits of the audit trail differ from {@link #AUDIT_LIMITS}. */
+    /** Overrides of the audit log limits in {@link #AUDIT_LIMITS}. */
     static SettingType<Map<AuditRetentionClass, Integer>> auditLimits() {
         return new SettingType<>(
                 "a list of KIND=COUNT pairs such as administration=50000, with counts up to " + AUDIT_LIMIT_MAX
@@ -289,7 +292,7 @@ record SettingType<T>(
                 + "\" must be an http:// or https:// URL with a host and without user info, query or fragment");
     }
 
-    /** Text: {@code 1=host:port, 2=host:port observer}. */
+    /** A server list such as {@code 1=host:port, 2=host:port observer}. */
     static SettingType<SortedMap<Integer, MemberSpec>> servers() {
         return new SettingType<>(
                 "a comma-separated list of servers with unique IDs from 1 to 254, each with " + MemberSpec.FORM
@@ -305,7 +308,7 @@ record SettingType<T>(
             int id = serverId(entry, equals);
             MemberSpec server = server(id, entry.substring(equals + 1));
             MemberSpec other = servers.put(id, server);
-            // the same again does no harm: whoever adds himself to a list need not look whether he is in it
+            // Identical duplicates are harmless, so a server can append itself to a list unconditionally.
             if (other != null && !other.equals(server)) {
                 throw new WrongPart("duplicate server ID " + id);
             }
@@ -341,12 +344,12 @@ record SettingType<T>(
         }
     }
 
-    /** The parts of a LIST or MAP value. */
+    /** Splits a LIST or MAP value. */
     static List<String> parts(String text) {
         return Arrays.asList(text.strip().split("\\s*,\\s*", -1));
     }
 
-    /** The message says which part of a long value is wrong, and how. */
+    /** Thrown with a message that identifies the invalid part of a long value. */
     static final class WrongPart extends IllegalArgumentException {
         private static final long serialVersionUID = 1;
 

@@ -17,8 +17,8 @@ import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The table of all settings. Files, environment, flags, the help and the output of {@code config} are all made from it,
- * in the order in which they stand here.
+ * The table of all settings. File keys, environment variables, flags, the help and the output of {@code config} are all
+ * derived from it, in declaration order.
  */
 public final class Settings {
     public static final String ENVIRONMENT_PREFIX = "LATCHKEY_";
@@ -26,7 +26,7 @@ public final class Settings {
     private static final int DAY_MS = 86_400_000;
     private static final int MIB = 1 << 20;
 
-    /** Gets each setting when it is declared below. */
+    /** Collects the settings as they are declared below. */
     private static final List<Setting<?>> DECLARED = new ArrayList<>();
 
     public static final Setting<Integer> ID =
@@ -201,7 +201,7 @@ public final class Settings {
             "",
             "IP addresses or CIDR ranges of proxies whose X-Forwarded-For and X-Forwarded-Proto headers are"
                     + " trusted");
-    /** All that {@link #HTTP_CLIENTS_OF} can have. */
+    /** All valid values of {@link #HTTP_CLIENTS_OF}. */
     public static final String ALL_CENTERS = OtherCenter.allWords();
 
     public static final Setting<Set<OtherCenter>> HTTP_CLIENTS_OF = setting(
@@ -389,11 +389,11 @@ public final class Settings {
 
     public static final List<Setting<?>> ALL = List.copyOf(DECLARED);
 
-    /** The settings of a certificate that this server shows, and of what opens its file. */
+    /** The settings for one of this server's certificates and its password. */
     public record Certificate(
             Setting<Path> file, Setting<Path> key, Setting<Path> passwordFile, Setting<String> password) {}
 
-    /** The settings of a file with those who sign the certificates of others, and of what opens it. */
+    /** The settings for a CA file and its password. */
     public record Authority(Setting<Path> file, Setting<Path> passwordFile, Setting<String> password) {}
 
     private Settings() {}
@@ -427,12 +427,12 @@ public final class Settings {
         return setting(name, SettingType.flag(), Boolean.toString(fallback), help);
     }
 
-    /** Of a file, chosen by the person who made that file. */
+    /** Declares a file password, which is chosen by the file's creator. */
     private static Setting<String> password(String name) {
         return secret(name, SettingType.text(0, 1_024), "the password as a literal value, instead of " + name + "File");
     }
 
-    /** Long enough that nobody can find it by trying, even with data that was recorded on the network. */
+    /** Declares a secret that must be long enough to resist brute force, even against recorded traffic. */
     private static Setting<String> secret(String name, String what) {
         return secret(name, SettingType.text(16, 1_024), what + " as a literal value, instead of " + name + "File");
     }
@@ -441,7 +441,7 @@ public final class Settings {
         return declare(new Setting<>(name, kind, null, help, true));
     }
 
-    /** Without a default: {@code help} says what happens. */
+    /** Declares a setting without a default, whose {@code help} describes the behavior when unset. */
     private static <T> Setting<T> setting(String name, SettingType<T> kind, String help) {
         return declare(new Setting<>(name, kind, null, help, false));
     }

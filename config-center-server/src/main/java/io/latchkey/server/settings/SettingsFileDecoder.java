@@ -10,8 +10,8 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The text of a file of settings as editors save it: in UTF-8 or UTF-16, with a byte-order mark or without. Comments
- * may have any other encoding, as in some files {@code zoo.cfg}, since ZooKeeper reads those too.
+ * Decodes a settings file in UTF-8 or UTF-16, with or without a byte-order mark. Comments may use any other encoding,
+ * as in some {@code zoo.cfg} files, because ZooKeeper accepts those too.
  */
 final class SettingsFileDecoder {
     private static final char BYTE_ORDER_MARK = '\uFEFF';
@@ -19,8 +19,8 @@ final class SettingsFileDecoder {
     private SettingsFileDecoder() {}
 
     /**
-     * @throws ConfigException if the file is empty, or if the encoding of a line that is no comment is not certain
-     * @throws IOException if the file can't be read
+     * @throws ConfigException if the file is empty, or the encoding of a non-comment line is ambiguous
+     * @throws IOException if the file cannot be read
      */
     static String read(Path file) throws IOException, ConfigException {
         byte[] bytes = Files.readAllBytes(file);

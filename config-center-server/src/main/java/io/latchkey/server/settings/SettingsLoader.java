@@ -32,19 +32,18 @@ import org.snakeyaml.engine.v2.nodes.SequenceNode;
 import org.snakeyaml.engine.v2.nodes.Tag;
 
 /**
- * Brings all sources of settings together: a flag comes before the environment, the environment before a file, a file
- * before the default.
+ * Merges all sources of settings. In order of precedence, they are flags, the environment, the file and the defaults.
  */
 public final class SettingsLoader {
     private static final long FILE_BYTES_MAX = 1 << 20;
 
     /**
-     * If there is a service named latchkey-client, Kubernetes sets LATCHKEY_CLIENT_PORT to such a value in every
-     * container.
+     * Kubernetes sets LATCHKEY_CLIENT_PORT to such a value in every container if a service named latchkey-client
+     * exists.
      */
     private static final String KUBERNETES_PORT = "(tcp|udp|sctp)://.+:\\d+";
 
-    /** ZooKeeper also reads {@code key: value} and {@code key value}. None of these keys is one of ours. */
+    /** ZooKeeper also accepts {@code key: value} and {@code key value}. None of these keys is a Latchkey setting. */
     private static final String ZOOKEEPER_LINE =
             "(tickTime|initLimit|syncLimit|dataDir|dataLogDir|clientPort|clientPortAddress|server\\.\\d+)[\\s:].*";
 
@@ -61,10 +60,10 @@ public final class SettingsLoader {
     }
 
     /**
-     * @param file our YAML or a zoo.cfg; null for none
-     * @param environment all variables; those that do not begin with {@code LATCHKEY_} are ignored
-     * @param flags as given on the command line
-     * @throws ConfigException with all that is wrong
+     * @param file a Latchkey YAML file or a zoo.cfg, or null
+     * @param environment all variables; those without the prefix {@code LATCHKEY_} are ignored
+     * @param flags the command-line flags
+     * @throws ConfigException with all errors
      */
     public static ResolvedSettings load(
             @Nullable Path file, Map<String, String> environment, Map<Setting<?>, String> flags)
@@ -118,14 +117,14 @@ public final class SettingsLoader {
     }
 
     /**
-     * Gives a notice only if a variable is nearly the name of a setting. Others may set variables that begin with our
-     * prefix, for example Kubernetes.
+     * Adds a notice only for variables that closely resemble a setting, because other software, such as Kubernetes,
+     * also sets variables with this prefix.
      */
     private void noticeMistypedVariables() {
         List<String> names = Settings.ALL.stream().map(Setting::variable).toList();
         for (String name : new TreeSet<>(environment.keySet())) {
             if (name.startsWith(Settings.ENVIRONMENT_PREFIX) && !names.contains(name)) {
-                // LATCHKEY_CA, which is for commands, is no mistyped LATCHKEY_ID: something has to be alike
+                // Require some overlap, so that the CLI's LATCHKEY_CA is not reported as a mistyped LATCHKEY_ID.
                 int alike = name.length() - Settings.ENVIRONMENT_PREFIX.length() - 1;
                 String suggestion = NameSuggester.among(names, name, Math.min(2, alike));
                 if (!suggestion.isEmpty()) {
@@ -149,10 +148,7 @@ public final class SettingsLoader {
         }
     }
 
-    /**
-     * Recognizes a file of ZooKeeper by its name, or by the first line that is no comment: {@code key=value} is
-     * ZooKeeper's form.
-     */
+    /** Recognizes a ZooKeeper file by its name, or by {@code key=value} on its first non-comment line. */
     private static boolean isZooKeeper(Path file, String text) {
         String name = file.getFileName().toString().toLowerCase(Locale.ROOT);
         if (name.endsWith(".yaml") || name.endsWith(".yml")) {
@@ -204,7 +200,7 @@ public final class SettingsLoader {
                 : ". No encryption or authentication is enabled by " + String.join(", ", security);
     }
 
-    /** As with ZooKeeper: if there are several servers, the id is in the file {@code myid} of the data directory. */
+    /** As in ZooKeeper, a clustered server reads its ID from the {@code myid} file in the data directory. */
     private @Nullable SourcedValue myId(ZooCfg cfg, Map<Setting<?>, SourcedValue> overrides, String name) {
         SourcedValue dataDir = overrides.getOrDefault(Settings.DATA_DIR, cfg.found.get(Settings.DATA_DIR));
         if (dataDir == null) {
@@ -243,7 +239,10 @@ public final class SettingsLoader {
         }
     }
 
-    /** A shell would have replaced or removed some characters. Here they lead to a directory that nobody expects. */
+    /**
+     * Warns about characters that a shell would have expanded or removed, and that here produce an unexpected
+     * directory.
+     */
     private void noticeUnexpanded(Setting<?> setting, SourcedValue given) {
         if (given.text().strip().matches("~.*|[\"'].*|.*\\$\\{?[A-Za-z_].*")
                 && setting.kind().parse(given.text()) instanceof Path path) {
@@ -252,7 +251,7 @@ public final class SettingsLoader {
         }
     }
 
-    /** Two servers can't listen at one address, but those that a list names beside them may work well. */
+    /** Only warns about two servers with the same address, because the other listed servers may still work. */
     private void noticeSameAddress(@Nullable SourcedValue list) {
         if (list == null) {
             return;
@@ -267,7 +266,7 @@ public final class SettingsLoader {
         });
     }
 
-    /** Reads our own configuration file: YAML in which every key must be known. */
+    /** Parses Latchkey's YAML configuration file, rejecting unknown keys. */
     private static final class YamlFile {
         private static final int CHARS_MAX = 1 << 20;
         private static final int ALIASES_MAX = 10;
@@ -276,8 +275,8 @@ public final class SettingsLoader {
         private final ValidationErrors problems;
         private final Map<Setting<?>, SourcedValue> found = new LinkedHashMap<>();
         /**
-         * The number of lists and sections that stand where a value belongs. They are reported at once, so the value
-         * around them is left out without another report.
+         * The number of lists and sections found where a scalar belongs. They are reported immediately, so the
+         * enclosing value is skipped without a second error.
          */
         private int misplaced;
 
@@ -286,7 +285,7 @@ public final class SettingsLoader {
             this.problems = problems;
         }
 
-        /** @param file its name, for messages */
+        /** @param file the file name, for messages */
         static Map<Setting<?>, SourcedValue> parse(String file, String text, ValidationErrors problems) {
             YamlFile yaml = new YamlFile(file, problems);
             LoadSettings limits = LoadSettings.builder()
@@ -305,7 +304,7 @@ public final class SettingsLoader {
             return yaml.found;
         }
 
-        /** To YAML, an asterisk begins the name of another value. A password may begin with one too. */
+        /** YAML treats a leading asterisk as an alias, but a password may also start with one. */
         private static String problem(MarkedYamlEngineException e) {
             String problem = String.valueOf(e.getProblem());
             return problem.contains("undefined alias") ? "a value that starts with * must be quoted" : problem;
@@ -337,14 +336,14 @@ public final class SettingsLoader {
                         problems.add(at(value) + ": \"" + name + "\" must be a section of \"key: value\" lines");
                     }
                 } else {
-                    // without what follows a colon or = that lacks its space: it may be a secret
+                    // Omit whatever follows a colon or equals sign that lacks its space, because it may be a secret.
                     problems.add(at(entry.getKeyNode()) + ": \"" + name.replaceFirst("[:=].*", "")
                             + "\" is not a setting" + NameSuggester.among(names(), name));
                 }
             }
         }
 
-        /** Reads one value. A key without a value changes nothing, like a line that is commented out. */
+        /** Reads one value. A key without a value is ignored, like a commented-out line. */
         private void readValue(Setting<?> setting, Node key, Node value) {
             String text = isNull(value) ? null : text(setting, value);
             if (text != null) {

@@ -5,7 +5,7 @@ import io.latchkey.server.settings.ResolvedSettings.SourcedValue.Source;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Collects all problems of a configuration, so that its author is told all of them at once. */
+/** Collects all configuration errors, so that they are reported together. */
 final class ValidationErrors {
     private static final int PROBLEMS_MAX = 50;
 
@@ -18,13 +18,14 @@ final class ValidationErrors {
     }
 
     /**
-     * Adds a value that does not have the form of its setting. A secret is not repeated.
+     * Adds an error for a malformed value. Secrets are not echoed.
      *
-     * @param why what to say behind the right form; may be empty
+     * @param why text to append after the expected syntax, possibly empty
      */
     void wrong(Setting<?> setting, SourcedValue given, String why) {
         if (given.source() == Source.ENVIRONMENT && given.text().isBlank()) {
-            // not the same as unset: a variable that was meant to bring a list of servers or a certificate did not
+            // Empty is not treated as unset, because a variable meant to supply servers or a certificate may have
+            // failed to expand.
             add(given.place() + " is empty; unset it, or set it to " + setting.expected());
             return;
         }

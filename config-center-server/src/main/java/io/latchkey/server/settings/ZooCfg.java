@@ -23,9 +23,9 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a ZooKeeper configuration as it is. Limits that ZooKeeper counts in its ticks become milliseconds; keys without
- * a meaning here are collected, so that one line of the log can name them. Keys that change who has a vote, and that
- * can't be followed, are an error: to ignore them would form another ensemble than the file describes.
+ * Reads an unmodified ZooKeeper configuration. Limits given in ticks are converted to milliseconds. Keys that do not
+ * apply are collected for a single log line. Unsupported keys that affect voting are errors, because ignoring them
+ * would form a different cluster from the one described.
  */
 final class ZooCfg {
     private static final Map<String, Setting<?>> SAME = Map.ofEntries(
@@ -49,12 +49,12 @@ final class ZooCfg {
             Map.entry("znode.container.checkIntervalMs", Settings.ENGINE_CONTAINER_CHECK_MS),
             Map.entry("admin.serverPort", Settings.HTTP_PORT));
 
-    /** For these settings, minus one means that the default stays. */
+    /** For these settings, -1 keeps the default. */
     private static final Map<String, Setting<?>> SAME_UNLESS_NEGATIVE = Map.of(
             "minSessionTimeout", Settings.CLIENT_MIN_SESSION_TIMEOUT_MS,
             "maxSessionTimeout", Settings.CLIENT_MAX_SESSION_TIMEOUT_MS);
 
-    /** Flags of ZooKeeper, on with the word {@code true} alone. */
+    /** ZooKeeper's flags, which only the word {@code true} enables. */
     private static final Map<String, Setting<?>> FLAGS = Map.of(
             "extendedTypesEnabled", Settings.CLIENT_TIMES_TO_LIVE,
             "enforceQuota", Settings.CLIENT_ENFORCE_QUOTA,
@@ -66,7 +66,7 @@ final class ZooCfg {
             "initLimit", Settings.ENGINE_INIT_LIMIT_MS,
             "syncLimit", Settings.ENGINE_SYNC_LIMIT_MS);
 
-    /** Another port would not be a near one. */
+    /** Ports, which must not be clamped to a nearby value. */
     private static final Set<Setting<?>> PORTS =
             Set.of(Settings.CLIENT_PORT, Settings.CLIENT_TLS_PORT, Settings.HTTP_PORT);
 
@@ -76,20 +76,22 @@ final class ZooCfg {
     /** ZooKeeper's default. */
     private static final int TICK_TIME_MS = 3_000;
 
-    /** This word is answered even if the whitelist does not have it, since {@code zkServer.sh status} needs it. */
+    /** This word is allowed even if it is not whitelisted, because {@code zkServer.sh status} needs it. */
     private static final String ALWAYS_ANSWERED = "srvr";
 
     private final String file;
     private final ValidationErrors problems;
     final Map<Setting<?>, SourcedValue> found = new LinkedHashMap<>();
     final SortedMap<Integer, MemberSpec> servers = new TreeMap<>();
-    /** Keys that are ignored. */
+    /** The ignored keys. */
     final SortedSet<String> withoutMeaning = new TreeSet<>();
-    /** Of other things that differ from the file. */
+    /** Notices about other deviations from the file. */
     final List<String> notices = new ArrayList<>();
 
     private final ZooCfgServerParser lines = new ZooCfgServerParser();
-    /** The ports for TLS that lines of servers name. Each server has its own in its settings; others don't ask. */
+    /**
+     * The TLS ports in the server lines. Each server takes its own from its settings, and does not need the others'.
+     */
     private final Map<String, String> securePorts = new HashMap<>();
 
     private ZooCfg(String file, ValidationErrors problems) {
@@ -98,8 +100,8 @@ final class ZooCfg {
     }
 
     /**
-     * @param file its name, for messages
-     * @param flags what ZooKeeper is told beside the file
+     * @param file the file name, for messages
+     * @param flags ZooKeeper's JVM flags
      */
     static ZooCfg parse(String file, String text, ZooKeeperFlags flags, ValidationErrors problems) {
         ZooCfg cfg = new ZooCfg(file, problems);
@@ -128,7 +130,7 @@ final class ZooCfg {
 
     private void read(Properties properties) {
         String given = properties.getProperty("tickTime", "").strip();
-        // whether it is right is checked with all other settings
+        // The value is validated later, with all other settings.
         int tickTime = given.matches("\\d{1,8}") ? Integer.parseInt(given) : TICK_TIME_MS;
         put(Settings.CLIENT_TICK_TIME_MS, Integer.toString(tickTime), "tickTime (not set)");
         readConnectionRate(properties);
@@ -151,10 +153,7 @@ final class ZooCfg {
         }
     }
 
-    /**
-     * ZooKeeper gives so many tokens in so many milliseconds, and each new connection takes one. This makes a rate of
-     * them.
-     */
+    /** Converts ZooKeeper's token bucket, in which each new connection takes one token, to a rate. */
     private void readConnectionRate(Properties properties) {
         if (number(properties, THROTTLE + "tokens", 0) > 0) {
             long each = Math.max(1, number(properties, THROTTLE + "fill_time", 1));
@@ -182,11 +181,12 @@ final class ZooCfg {
         }
     }
 
-    /** Reads the list leniently: many lists have words that no server knows. */
+    /** Parses the list leniently, because many lists contain unknown words. */
     private static String whitelist(String value) {
         Set<String> words = new LinkedHashSet<>(Set.of(ALWAYS_ANSWERED));
         for (String each : value.split(",", -1)) {
-            String word = each.replace('\u00A0', ' ').strip(); // some are copied from web pages
+            String word =
+                    each.replace('\u00A0', ' ').strip(); // Lists copied from web pages may contain non-breaking spaces.
             if (word.matches("[a-z]{4}|\\*")) {
                 words.add(word);
             }
@@ -195,7 +195,8 @@ final class ZooCfg {
     }
 
     /**
-     * ZooKeeper's default is all addresses. This must not keep a server from starting that has neither users nor TLS.
+     * ZooKeeper binds all addresses by default. That default must not prevent a server without users or TLS from
+     * starting.
      */
     private void readHttpAddress(String key, String value) {
         boolean served = PeerAddress.loopback(PeerAddress.withoutBrackets(value));
@@ -206,7 +207,7 @@ final class ZooCfg {
         }
     }
 
-    /** From 3.10 on, ZooKeeper writes {@code server.N=...;[clientHost:]clientPort;[host:]portForTls}. */
+    /** ZooKeeper 3.10 and later write {@code server.N=...;[clientHost:]clientPort;[host:]portForTls}. */
     private void readServer(String key, String value) {
         String[] parts = value.split(";", -1);
         boolean secure = parts.length == 3;
@@ -236,7 +237,7 @@ final class ZooCfg {
         }
     }
 
-    /** Without an address, ZooKeeper listens on all addresses. So a server that replaces it does the same. */
+    /** Binds all addresses if none is configured, as ZooKeeper does. */
     private void listenAsZooKeeperDoes(Properties properties) {
         if (!properties.containsKey("clientPortAddress")) {
             found.put(
@@ -245,7 +246,7 @@ final class ZooCfg {
         }
     }
 
-    /** ZooKeeper takes any number. What is a limit or a pause there must not keep a server from starting here. */
+    /** Clamps limits and intervals. ZooKeeper accepts any number, and such values must not prevent startup. */
     private void keepWithinRanges() {
         found.replaceAll((setting, given) -> {
             SettingType.Range range = setting.kind().range();
@@ -276,7 +277,7 @@ final class ZooCfg {
         }
     }
 
-    /** Takes the addresses for clients from the line of server {@code id}, if the file does not give them elsewhere. */
+    /** Takes the client addresses from the line of server {@code id}, unless the file sets them elsewhere. */
     void addPortsOf(int id) {
         String line = "server." + id;
         MemberSpec self = servers.get(id);
@@ -297,7 +298,7 @@ final class ZooCfg {
         }
     }
 
-    /** With a port for TLS alone, ZooKeeper opens no other. */
+    /** As in ZooKeeper, configuring only a TLS port disables the plaintext port. */
     void closeWithoutTls() {
         if (found.containsKey(Settings.CLIENT_TLS_PORT) && !found.containsKey(Settings.CLIENT_PORT)) {
             put(Settings.CLIENT_PORT, SettingType.NONE, "clientPort (not set)");

@@ -11,10 +11,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Who may do what, according to a {@code zoo.cfg}. What ZooKeeper keeps shut is shut here too; where that can't be
- * done, a notice says who gets in.
+ * Reads the access control settings of a {@code zoo.cfg}. Whatever ZooKeeper would deny is denied here too. Where that
+ * is not possible, a notice states who gains access.
  *
- * @param cfg gets what is found
+ * @param cfg receives the results
  */
 record ZooCfgAccess(Properties properties, ZooCfg cfg) {
     private static final String SIGN_IN = "enforce.auth.enabled";
@@ -23,11 +23,11 @@ record ZooCfgAccess(Properties properties, ZooCfg cfg) {
     private static final String CLIENT_AUTH = "ssl.clientAuth";
     private static final String PROVIDER = "authProvider.";
 
-    /** The classes whose schemes are built in. */
+    /** The provider classes whose schemes are built in. */
     private static final String BUILT_IN =
             "org\\.apache\\.zookeeper\\.server\\.auth\\.(SASL|X509|Digest|IP)\\w*Provider";
 
-    /** Keys that keep somebody out when they are {@code true}, and who gets in here. */
+    /** Unsupported keys that restrict access when {@code true}, each with the clients that gain access here. */
     private static final Map<String, String> NOT_SHUT = Map.of(
             "admin.forceHttps",
             "the HTTP API and admin UI use plaintext on loopback until LATCHKEY_HTTP_TLS_CERTIFICATE is set",
@@ -37,10 +37,10 @@ record ZooCfgAccess(Properties properties, ZooCfg cfg) {
             "ssl.clientHostnameVerification",
             "client host names are not verified against their certificates");
 
-    /** Flags that make ZooKeeper refuse revoked certificates: of clients, and of servers. */
+    /** The flags that make ZooKeeper reject revoked client and server certificates. */
     private static final Set<String> REVOCATION = Set.of("ssl.crl", "ssl.ocsp", "ssl.quorum.crl", "ssl.quorum.ocsp");
 
-    /** Whether a key is read here, and nowhere else. */
+    /** Returns whether only this class reads the key. */
     static boolean concerns(String key) {
         return NOT_SHUT.containsKey(key)
                 || REVOCATION.contains(key)
@@ -61,7 +61,7 @@ record ZooCfgAccess(Properties properties, ZooCfg cfg) {
 
     void read(ZooKeeperFlags flags) {
         if (properties.containsKey("skipACL")) {
-            // any other word, true as well, leaves ACLs on
+            // Any other value, including true, leaves ACLs enabled.
             cfg.put(Settings.CLIENT_SKIP_ACL, Boolean.toString(value("skipACL").equals("yes")), "skipACL");
         }
         readSignIn();
@@ -77,7 +77,7 @@ record ZooCfgAccess(Properties properties, ZooCfg cfg) {
         readFlags(flags);
     }
 
-    /** Either key is enough, whatever the other one says. */
+    /** Either key suffices, regardless of the other. */
     private void readSignIn() {
         for (String key : List.of(SIGN_IN, SIGN_IN_BY_SASL)) {
             if (properties.containsKey(key)
@@ -107,8 +107,8 @@ record ZooCfgAccess(Properties properties, ZooCfg cfg) {
     }
 
     /**
-     * ZooKeeper asks the addresses that certificates name whether these were revoked, and refuses who can't be judged.
-     * A server that did this could be sent anywhere by whoever connects, so here lists are read from files.
+     * ZooKeeper checks revocation at the URLs in a certificate and rejects it if the status is unknown. That would let
+     * any connecting client direct the server's requests, so Latchkey reads CRLs from files.
      */
     private void readRevocation(String key) {
         if (key.startsWith("ssl.quorum.")) {
@@ -120,10 +120,7 @@ record ZooCfgAccess(Properties properties, ZooCfg cfg) {
         }
     }
 
-    /**
-     * A file of ZooKeeper can't name the lists. Without them the server starts all the same, as if nobody had asked for
-     * them.
-     */
+    /** A ZooKeeper file cannot name the CRLs. Without them, the server starts with revocation checks disabled. */
     static void letRevokedIn(ZooCfg cfg) {
         SourcedValue strict = cfg.found.remove(Settings.CLIENT_TLS_REVOKED_STRICT);
         if (strict != null) {
@@ -136,7 +133,10 @@ record ZooCfgAccess(Properties properties, ZooCfg cfg) {
     private void readSchemes() {
         if (properties.containsKey("DigestAuthenticationProvider.enabled")
                 && !isTrue("DigestAuthenticationProvider.enabled")) {
-            cfg.found.remove(Settings.CLIENT_SUPER_DIGEST); // without the scheme, nobody proves by it who he is
+            cfg.found.remove(
+                    Settings
+                            .CLIENT_SUPER_DIGEST); // Without the digest scheme, no client can authenticate as the super
+                                                   // user.
             cfg.notices.add(cfg.place("DigestAuthenticationProvider.enabled")
                     + " is not supported: the digest ACL scheme stays enabled");
         }
@@ -154,7 +154,7 @@ record ZooCfgAccess(Properties properties, ZooCfg cfg) {
         }
     }
 
-    /** Takes who signs in by SASL, and names what else ZooKeeper is told outside of its file. */
+    /** Reads the SASL users, and reports the other JVM flags that configure ZooKeeper. */
     private void readFlags(ZooKeeperFlags flags) {
         readJaas(flags);
         SortedMap<String, String> elsewhere = new TreeMap<>();
@@ -190,7 +190,7 @@ record ZooCfgAccess(Properties properties, ZooCfg cfg) {
         }
     }
 
-    /** As ZooKeeper reads it: {@code yes} is not true. */
+    /** Parses the value as ZooKeeper does, so {@code yes} is not true. */
     private boolean isTrue(String key) {
         return Boolean.parseBoolean(value(key));
     }

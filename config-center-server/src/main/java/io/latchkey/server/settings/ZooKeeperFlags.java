@@ -12,10 +12,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Flags of the Java machine by which ZooKeeper's servers are configured beside their {@code zoo.cfg}:
- * {@code -Dzookeeper.KEY=VALUE}, and where the JAAS file is. People have them in a script that stands beside the
- * {@code zoo.cfg}, and containers in a variable. A shell reads these scripts; here only what stands there in full
- * counts.
+ * The JVM flags that configure a ZooKeeper server in addition to {@code zoo.cfg}: {@code -Dzookeeper.KEY=VALUE} and the
+ * JAAS file location. They are usually in a script next to {@code zoo.cfg}, or in an environment variable in
+ * containers. Scripts are not evaluated, so only literal flags are recognized.
  */
 final class ZooKeeperFlags {
     static final String JAAS = "java.security.auth.login.config";
@@ -29,12 +28,12 @@ final class ZooKeeperFlags {
 
     private final SortedMap<String, Flag> flags = new TreeMap<>();
 
-    /** @param place where it stands, behind "in" */
+    /** @param place the location, following the word "in" */
     record Flag(String value, String place) {}
 
     private ZooKeeperFlags() {}
 
-    /** @param folder where the {@code zoo.cfg} is */
+    /** @param folder the directory of {@code zoo.cfg} */
     static ZooKeeperFlags around(Path folder, Map<String, String> environment) {
         ZooKeeperFlags found = new ZooKeeperFlags();
         for (String name : SCRIPTS) {
@@ -47,7 +46,7 @@ final class ZooKeeperFlags {
         return found;
     }
 
-    /** Empty if there is none, or if it can't be read: it is not what the server was told to read. */
+    /** Returns an empty string if the script is missing or unreadable, because the server was not asked to read it. */
     private static String text(Path script) {
         try {
             return Files.isRegularFile(script) && Files.size(script) <= BYTES_MAX
@@ -72,7 +71,7 @@ final class ZooKeeperFlags {
         return flags.get(name);
     }
 
-    /** Those that change ZooKeeper's server, without their prefix. */
+    /** Returns the flags that configure the ZooKeeper server, without their prefix. */
     SortedMap<String, Flag> ofZooKeeper() {
         SortedMap<String, Flag> own = new TreeMap<>();
         flags.forEach((name, flag) -> {

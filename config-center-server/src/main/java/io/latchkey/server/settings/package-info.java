@@ -1,6 +1,4 @@
-/**
- * Reads the settings of a server from their sources: defaults, a file (ours or ZooKeeper's), the environment, flags.
- */
+/** Loads a server's settings from the defaults, a Latchkey or ZooKeeper file, the environment and flags. */
 @NullMarked
 package io.latchkey.server.settings;
 

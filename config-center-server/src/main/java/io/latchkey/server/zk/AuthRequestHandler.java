@@ -18,7 +18,10 @@ import java.util.Base64;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Handles the requests by which a client signs in, and knows who it is. One for each connection, on its loop. */
+/**
+ * Handles a client's authentication requests and tracks its identity. One instance per connection, confined to its
+ * event loop.
+ */
 final class AuthRequestHandler {
     private static final String WHAT = "the credentials";
     private static final int ID_BYTES = 100;
@@ -29,15 +32,15 @@ final class AuthRequestHandler {
     private final ReplyStream replies;
     private final RequestSequencer order;
     private final @Nullable ClientCertificate certificate;
-    private volatile Caller caller; // other threads read it for figures
-    /** From the last sign-in; null if the client has not signed in. */
+    private volatile Caller caller; // Other threads read it for statistics.
+    /** The last authentication, or null if the client is unauthenticated. */
     private @Nullable Authentication proof;
-    /** Sent to the client that has begun to sign in by SASL. */
+    /** The challenge sent to a client that has started SASL authentication. */
     private @Nullable SaslDigest challenge;
 
     private long chargedBytes;
 
-    /** @param certificate of the client; null if it has shown none */
+    /** @param certificate the client certificate, or null */
     AuthRequestHandler(
             ZkConnection connection,
             ZkLoop loop,
@@ -53,7 +56,7 @@ final class AuthRequestHandler {
                 connection.address, certificate == null ? null : certificate.subject(), loop.server.config);
     }
 
-    /** The client has a session now, so its certificate counts. */
+    /** Applies the client certificate once the session is established. */
     void begin() {
         User user = certificate == null ? null : loop.rights().named(certificate.users());
         if (user != null) {
@@ -61,24 +64,26 @@ final class AuthRequestHandler {
         }
     }
 
-    /** Any thread. */
+    /** Thread-safe. */
     Caller caller() {
         return caller;
     }
 
-    /** By which the client has signed in; null if it has not. */
+    /** Returns the client's authentication, or null. */
     @Nullable
     Authentication proof() {
         return proof;
     }
 
-    /** Why the client's sign-in no longer counts; null if it still counts, or if the client has not signed in. */
+    /**
+     * Returns why the client's credential is no longer valid, or null if it is valid or the client is unauthenticated.
+     */
     @Nullable
     String whyInvalid(AccessPolicy rights) {
         return proof == null ? null : proof.whyInvalid(loop.view().tree(), rights);
     }
 
-    /** Whether the client has to sign in before it may ask that. */
+    /** Returns whether the client must authenticate before sending this request. */
     boolean mustComeBefore(ClientRequest request) {
         return loop.server.signIn.required()
                 && !(request instanceof ClientRequest.Ping || request instanceof ClientRequest.CloseSession)
@@ -89,21 +94,21 @@ final class AuthRequestHandler {
         return new ClientAuthenticator(loop, connection.address);
     }
 
-    /** A new sign-in replaces the one before. */
+    /** A new authentication replaces the previous one. */
     private Caller signedIn(Caller named, Authentication by) {
         proof = by;
         loop.used(by);
         return ClientPortAuthorizer.signedIn(named, by.who());
     }
 
-    // ---- by an auth request
+    // Auth requests.
 
     void take(int xid, ClientRequest.Auth auth) {
         ClientAuthenticator signingIn = signingIn();
         boolean counts = signingIn.concerns(auth);
         String superUser =
                 counts || loop.server.signIn.required() ? Authenticator.superUser(auth, loop.server.config) : null;
-        if (superUser != null) { // the server's settings know this password, so no user needs to have that name
+        if (superUser != null) { // The password is in the server's settings, so no user with that name needs to exist.
             Caller proved = proved(auth);
             answer(xid, auth, proved == null ? null : ClientPortAuthorizer.signedIn(proved, Identity.user(superUser)));
         } else if (counts) {
@@ -118,8 +123,8 @@ final class AuthRequestHandler {
     }
 
     /**
-     * The caller after signing in; null if the client must be turned away. ZooKeeper's clients are not told that a
-     * digest was wrong: they only notice what they may not do.
+     * Returns the authenticated caller, or null if the client must be rejected. As in ZooKeeper, a wrong digest is not
+     * reported; the client only notices denied requests.
      */
     private @Nullable Caller signedIn(ClientRequest.Auth auth, @Nullable Authentication who) {
         boolean own = auth.scheme().equals(ClientAuthenticator.SCHEME);
@@ -160,9 +165,9 @@ final class AuthRequestHandler {
         }
     }
 
-    // ---- by SASL
+    // SASL.
 
-    /** The first step gets a challenge, the second one answers it. */
+    /** Responds to the first step with a challenge, and verifies the response in the second. */
     void take(int xid, ClientRequest.Sasl request) {
         ClientAuthenticator signingIn = signingIn();
         byte[] token = request.token();
@@ -189,34 +194,36 @@ final class AuthRequestHandler {
             return;
         }
         Caller named = ClientAuthenticator.named(caller, who.signed().user());
-        caller = who.proof() == null ? named : signedIn(named, who.proof()); // who is no user has no roles
+        caller = who.proof() == null
+                ? named
+                : signedIn(named, who.proof()); // A SASL account that is not a user has no roles.
         loop.signedIn();
         replies.answer(0, out -> out.sasl(xid, ErrorCode.OK, who.signed().proof()));
     }
 
     /**
-     * With an error and no token: Java's client looks at the token alone, and gives up if there is none; others look at
-     * the error alone, and would ask again for ever.
+     * Sends an error without a token. The Java client checks only the token and gives up without one; other clients
+     * check only the error and would otherwise retry indefinitely.
      */
     private void refuse(int xid, String why) {
         replies.answer(0, out -> out.sasl(xid, ErrorCode.AUTH_FAILED, null));
         connection.closeAfterReplies(why);
     }
 
-    /** What a client proves by an auth request: schemes {@code digest} and {@code ip}. */
+    /** Authenticates auth requests of the {@code digest} and {@code ip} schemes. */
     private static final class Authenticator {
-        /** Longer than any sensible user name and password, and short enough to hash on the event loop. */
+        /** Longer than any reasonable name and password, and short enough to hash on the event loop. */
         private static final int CREDENTIAL_BYTES_MAX = 16 << 10;
 
         private static final String IP = "ip";
         private static final String DIGEST = "digest";
         private static final String X509 = "x509";
-        /** The id of the super user in its own caller. */
+        /** The ID that marks a caller as the super user. */
         private static final Id SUPER = new Id("super", "");
 
         private Authenticator() {}
 
-        /** A connection that has proved only its address and, if it has shown a certificate, the name in it. */
+        /** Returns a caller identified only by its address and, if it presented a certificate, its subject. */
         static Caller stranger(String address, @Nullable String subject, ZkConfig config) {
             Id place = new Id(IP, address);
             return new Caller(
@@ -225,9 +232,9 @@ final class AuthRequestHandler {
         }
 
         /**
-         * @param address of the client; this is its id for the scheme {@code ip}, whatever the client sends
-         * @param config says how many ids a caller may prove, and who is the super user
-         * @return the caller with one more id, or null if nothing was proved
+         * @param address the client's address, which is its {@code ip} ID regardless of what it sends
+         * @param config supplies the maximum number of IDs and the super user
+         * @return the caller with an additional ID, or null if authentication failed
          */
         static @Nullable Caller prove(Caller caller, ClientRequest.Auth auth, String address, ZkConfig config) {
             Id id = switch (auth.scheme()) {
@@ -253,7 +260,7 @@ final class AuthRequestHandler {
             return new Caller(List.copyOf(ids), caller.trusted() || isSuper);
         }
 
-        /** The name of the super user if these are his credentials; null if they are somebody else's. */
+        /** Returns the super user's name if these are its credentials, otherwise null. */
         static @Nullable String superUser(ClientRequest.Auth auth, ZkConfig config) {
             Id id = auth.scheme().equals(DIGEST) ? digest(auth.credentials()) : null;
             return id != null && isSuper(id, config.superDigest())
@@ -261,7 +268,7 @@ final class AuthRequestHandler {
                     : null;
         }
 
-        /** Whether this is the super user, to whom no ACL applies. */
+        /** Returns whether this is the super user, who bypasses ACLs. */
         private static boolean isSuper(Id id, @Nullable String superDigest) {
             return superDigest != null
                     && id.scheme().equals(DIGEST)
@@ -269,7 +276,7 @@ final class AuthRequestHandler {
                             id.id().getBytes(StandardCharsets.UTF_8), superDigest.getBytes(StandardCharsets.UTF_8));
         }
 
-        /** The id {@code user:base64(sha1(user:password))}, in the form that ACLs of this scheme have. */
+        /** Returns the ID {@code user:base64(sha1(user:password))}, as used by ACLs of this scheme. */
         private static @Nullable Id digest(byte[] credentials) {
             if (credentials.length > CREDENTIAL_BYTES_MAX) {
                 return null;

@@ -5,17 +5,17 @@ import io.latchkey.server.security.authn.SaslUsers;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How clients of the client port sign in.
+ * The authentication policy of the client port.
  *
- * @param passwords checks them; null if nobody can sign in
- * @param required whether requests are refused before the client has signed in
- * @param sasl who signs in by SASL beside users
+ * @param passwords checks passwords; null disables authentication
+ * @param required whether requests are rejected until the client has authenticated
+ * @param sasl the SASL accounts, in addition to regular users
  */
 public record ClientAuthPolicy(@Nullable PasswordChecker passwords, boolean required, SaslUsers sasl) {
-    /** Nobody has to sign in, and nobody can. */
+    /** Authentication is neither required nor possible. */
     static final ClientAuthPolicy NONE = new ClientAuthPolicy(null, false);
 
-    /** By SASL only users sign in. */
+    /** Allows SASL only for regular users. */
     public ClientAuthPolicy(@Nullable PasswordChecker passwords, boolean required) {
         this(passwords, required, SaslUsers.NONE);
     }

@@ -20,14 +20,15 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/** Finds out as which user or token a client of the client port signs in. Loop only. */
+/** Authenticates a client of the client port as a user or token. Confined to the event loop. */
 final class ClientAuthenticator {
     /**
-     * The scheme by which our own client sends a token, or a name and a password. It is told whether that was right.
+     * The scheme with which the Latchkey client sends a token, or a name and password. The result is reported to the
+     * client.
      */
     static final String SCHEME = "latchkey";
 
-    /** Of ids that were proved by SASL, in ACLs. */
+    /** The ACL scheme of SASL identities. */
     static final String SASL = "sasl";
 
     private static final String DIGEST = "digest";
@@ -40,15 +41,15 @@ final class ClientAuthenticator {
         this.address = address;
     }
 
-    /** Whether the credentials may belong to a user or a token. Otherwise they are only a name that nobody checks. */
+    /** Returns whether the credentials may belong to a user or token. Otherwise they are only an unverified name. */
     boolean concerns(ClientRequest.Auth auth) {
         return auth.scheme().equals(SCHEME)
                 || (auth.scheme().equals(DIGEST) && !loop.rights().isOpen() && loop.server.signIn.passwords() != null);
     }
 
     /**
-     * Null if no user or token has these credentials. Fails if this can't be found out now; then the client has to try
-     * again.
+     * Completes with null if no user or token has these credentials. Fails if this cannot be determined now, in which
+     * case the client must retry.
      */
     Future<@Nullable Authentication> identify(ClientRequest.Auth auth) {
         String text = new String(auth.credentials(), StandardCharsets.UTF_8);
@@ -56,25 +57,25 @@ final class ClientAuthenticator {
         return colon < 0 ? token(text) : password(text.substring(0, colon), text.substring(colon + 1));
     }
 
-    /** A random text for this sign-in only. */
+    /** Returns a random nonce for one authentication. */
     String nonce() {
         PasswordChecker checker = loop.server.signIn.passwords();
         return TokenFormat.secret(checker == null ? new SecureRandom() : checker.random());
     }
 
-    /** The user or token; {@code sasl:NAME} for who has signed in by SASL and is no user; empty for nobody. */
+    /** Returns the user or token, {@code sasl:NAME} for a SASL account that is not a user, or an empty string. */
     static String nameOf(Caller caller) {
         Identity who = ClientPortAuthorizer.identity(caller);
         Id bySasl = bySasl(caller);
         return !who.equals(Identity.NOBODY) ? who.toString() : bySasl == null ? "" : SASL + ":" + bySasl.id();
     }
 
-    /** Whether {@link #nameOf} has a name; each request may ask. */
+    /** Returns whether {@link #nameOf} is non-empty, cheaply enough for every request. */
     static boolean hasSignedIn(Caller caller) {
         return !ClientPortAuthorizer.identity(caller).equals(Identity.NOBODY) || bySasl(caller) != null;
     }
 
-    /** The same client, after it has signed in by SASL under this name. */
+    /** Returns the caller authenticated over SASL with this name. */
     static Caller named(Caller caller, String name) {
         List<Id> ids = new ArrayList<>(caller.ids());
         ids.add(new Id(SASL, name));
@@ -90,12 +91,15 @@ final class ClientAuthenticator {
         return null;
     }
 
-    /** Whether anybody can sign in by SASL. */
+    /** Returns whether any SASL account exists. */
     boolean hasSasl() {
         return !loop.rights().isOpen() || !loop.server.signIn.sasl().isEmpty();
     }
 
-    /** Null if nobody of this name signs in by SASL. A user who is disabled doesn't come in by another list either. */
+    /**
+     * Returns null if the name has no SASL secret. A disabled user cannot authenticate through another account list
+     * either.
+     */
     private @Nullable String saslSecret(AccessPolicy rights, String name) {
         User user = rights.user(name);
         if (user != null && user.disabled()) {
@@ -106,9 +110,10 @@ final class ClientAuthenticator {
     }
 
     /**
-     * Checks a client's response by SASL. Wrong ones are slowed down as wrong passwords are.
+     * Verifies a SASL response. Failures are throttled like wrong passwords.
      *
-     * @return null if it is wrong. Fails if this can't be found out now; then the client has to try again.
+     * @return a future with null if the response is invalid. Fails if this cannot be determined now, in which case the
+     *     client must retry.
      */
     Future<@Nullable BySasl> identify(SaslDigest begun, byte[] response) {
         String name = SaslDigest.user(response);
@@ -134,7 +139,7 @@ final class ClientAuthenticator {
                         });
     }
 
-    /** @param proof of a user; null for somebody who is no user, and has no roles */
+    /** @param proof the user's authentication, or null for an account that is not a user and has no roles */
     record BySasl(SaslDigest.Signed signed, @Nullable Authentication proof) {}
 
     private Future<@Nullable Authentication> token(String text) {
@@ -143,7 +148,7 @@ final class ClientAuthenticator {
             return Future.succeededFuture();
         }
         Authentication here = loop.rights().proof(token, WallClock.nowMs());
-        // this server may lag behind the one that has made the token
+        // This server may lag behind the one that created the token.
         return here != null
                 ? Future.succeededFuture(here)
                 : loop.view().sync().map(tree -> loop.rights().proof(token, WallClock.nowMs()));
@@ -168,7 +173,7 @@ final class ClientAuthenticator {
         return loop.view().sync().map(tree -> loop.rights());
     }
 
-    /** Null if the password is wrong, or if it is that of nobody here. */
+    /** Returns null if the password is wrong or the user is unknown. */
     private static @Nullable User user(PasswordChecker.Result result) {
         return switch (result.outcome()) {
             case RIGHT, WRONG -> result.user();

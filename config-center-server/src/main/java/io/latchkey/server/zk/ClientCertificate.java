@@ -3,10 +3,10 @@ package io.latchkey.server.zk;
 import java.util.List;
 
 /**
- * The certificate that a client has shown. An authority that the port trusts has signed it.
+ * A client certificate signed by a CA that the port trusts.
  *
- * @param subject in the form of RFC 2253, as ACLs of the scheme {@code x509} have it
- * @param users names in the certificate that may be the name of its user
+ * @param subject the subject in RFC 2253 format, as used by {@code x509} ACLs
+ * @param users the candidate user names in the certificate
  */
 record ClientCertificate(String subject, List<String> users) {
     ClientCertificate {

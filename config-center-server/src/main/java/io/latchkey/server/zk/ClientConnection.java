@@ -1,18 +1,18 @@
 package io.latchkey.server.zk;
 
 /**
- * A client's connection, as it is now.
+ * A snapshot of a client connection.
  *
- * @param sessionId 0 while it has none
- * @param address of the client, with its port
- * @param timeoutMs of the session
- * @param queued requests that wait for an answer
- * @param received packets
- * @param sent packets
- * @param establishedMs when the session was started or taken up here, ms since 1970; 0 before
- * @param lastXid number that the client gave to its last request; -1 before the first
- * @param lastZxid the last zxid that the client was told
- * @param user the user or the token that has signed in; empty if nobody has
+ * @param sessionId the session, or 0 until one is established
+ * @param address the client's address and port
+ * @param timeoutMs the session timeout
+ * @param queued the outstanding requests
+ * @param received the packets received
+ * @param sent the packets sent
+ * @param establishedMs when the session was created or resumed here in epoch milliseconds, or 0
+ * @param lastXid the xid of the last request, or -1 before the first
+ * @param lastZxid the last zxid sent to the client
+ * @param user the authenticated user or token, or empty
  */
 public record ClientConnection(
         long sessionId,

@@ -14,13 +14,16 @@ import java.util.Collection;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one client may see of the tree at the moment of a request: its roles and the ACLs of nodes must both allow it.
- * Who may not see a node does not learn whether it exists.
+ * What one client may see of the tree at the time of a request. Both its roles and the ACLs must allow a read. A client
+ * that may not see a znode does not learn whether it exists.
  *
- * @param ownClient whether it speaks our own extension of the protocol
+ * @param ownClient whether the client uses the Latchkey protocol extension
  */
 record ClientReadFilter(ReadScope scope, Caller caller, boolean ownClient) {
-    /** Why the client can't read there; null if it can, or if there is no node and it may know that. */
+    /**
+     * Returns the error for reading the path, or null if the read is allowed or the client may know that the znode is
+     * absent.
+     */
     @Nullable
     ErrorCode problem(String path, @Nullable ZNode node, int perms) {
         return scope.of(path) != Sight.NOTHING && allows(node, perms) ? null : ErrorCode.NO_AUTH;
@@ -31,8 +34,8 @@ record ClientReadFilter(ReadScope scope, Caller caller, boolean ownClient) {
     }
 
     /**
-     * As {@link #problem}, for the data. A folder on the way to what the client may read has none. If there is a value,
-     * only our own client is told that there is none, since it would not look for what lies below otherwise.
+     * Like {@link #problem}, for the data. A mere ancestor of readable znodes appears to have no data. If it does have
+     * a value, only the Latchkey client is shown an empty one, because it would not otherwise look at the descendants.
      */
     @Nullable
     ErrorCode dataProblem(String path, @Nullable ZNode node) {
@@ -56,7 +59,7 @@ record ClientReadFilter(ReadScope scope, Caller caller, boolean ownClient) {
                 : NodeVisibilityFilter.stat(scope, path, node);
     }
 
-    /** Of a node that the client may write: a change that it makes tells as much, but of children nothing. */
+    /** Returns the Stat of a znode that the client may write. A write would reveal as much, except about children. */
     Stat statToWrite(String path, ZNode node) {
         Stat stat = node.stat();
         return stat.withChildren(stat.cversion(), childNames(path, node).size());

@@ -10,19 +10,19 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** One request of a client, decoded and well-formed. */
+/** A decoded, well-formed client request. */
 sealed interface ClientRequest {
-    /** Answered from this loop's view, when the request has its turn on the connection. */
+    /** Served from this event loop's view when it reaches the head of the connection's queue. */
     sealed interface Local extends ClientRequest {
         void performOn(ReadRequestHandler handler, int xid);
     }
 
-    /** Ordered by the leader; answered when it is committed on this server. */
+    /** Ordered by the leader. The response is sent once it is committed on this server. */
     sealed interface Ordered extends ClientRequest {
-        /** The request to submit to the engine. */
+        /** Returns the request to submit to the engine. */
         Request request();
 
-        /** The author and the comment of a change. */
+        /** Returns the author and comment of the change. */
         default @Nullable Note note() {
             return null;
         }
@@ -30,7 +30,10 @@ sealed interface ClientRequest {
         OpCode op();
     }
 
-    /** @param ops for a multi, the ops as the client named them, since the reply has their form; otherwise empty */
+    /**
+     * @param ops for a multi, the operations as the client named them, which determine the form of the response;
+     *     otherwise empty
+     */
     record Update(
             OpCode op,
             Request request,
@@ -42,9 +45,9 @@ sealed interface ClientRequest {
     }
 
     /**
-     * Answered when the leader has heard of the session, and has proved that it still leads: from then on the session
-     * has its full timeout. If a server that is cut off answered, the client would believe that it has locks that
-     * others have by now.
+     * The response is sent once the leader has received the heartbeat and confirmed its leadership, which grants the
+     * session its full timeout. If a partitioned server responded, the client would believe that it holds locks that
+     * have passed to other clients.
      */
     record Ping() implements ClientRequest {}
 
@@ -56,16 +59,16 @@ sealed interface ClientRequest {
         }
     }
 
-    /** Answered when this loop's view has everything that was committed anywhere before. */
+    /** The response is sent once this event loop's view contains everything committed before the request. */
     record Sync(String path) implements ClientRequest {}
 
     /**
-     * Its effect depends on the present members, see {@link ReconfigHandler}.
+     * A membership change, whose effect depends on the current members; see {@link ReconfigHandler}.
      *
-     * @param joining entries of servers to add, separated by commas
-     * @param leaving ids of servers to remove, separated by commas
-     * @param newMembers entries of all servers, instead of both
-     * @param fromConfig version of the configuration that is to be replaced; -1 for any
+     * @param joining comma-separated entries of the servers to add
+     * @param leaving comma-separated IDs of the servers to remove
+     * @param newMembers the entries of all servers, as an alternative to both
+     * @param fromConfig the configuration version to replace, or -1 for any
      */
     record Reconfig(
             @Nullable String joining,
@@ -73,18 +76,18 @@ sealed interface ClientRequest {
             @Nullable String newMembers,
             long fromConfig) implements ClientRequest {}
 
-    /** Asks for something that others may hold. */
+    /** Requests something that other clients may hold. */
     sealed interface LockRequest extends Ordered {
-        /** Whether the request fails unless everything is free, and was not sent before. */
+        /** Returns whether the request is a first attempt that fails unless everything is free. */
         boolean onlyIfFree();
 
         boolean isFree(DataTree tree);
 
-        /** Paths of the queues in which it stands. */
+        /** Returns the paths of the queues that the request joins. */
         List<String> queues();
     }
 
-    /** Permits of a semaphore. */
+    /** Acquires semaphore permits. */
     record TakePermits(Request.TakePermits request) implements LockRequest {
         @Override
         public boolean onlyIfFree() {
@@ -107,7 +110,7 @@ sealed interface ClientRequest {
         }
     }
 
-    /** Entries in queues of locks. */
+    /** Creates entries in lock queues. */
     record Acquire(Request.Acquire request) implements LockRequest {
         @Override
         public boolean onlyIfFree() {
@@ -130,7 +133,7 @@ sealed interface ClientRequest {
         }
     }
 
-    /** @param paths of entries that an earlier connection of the session has made */
+    /** @param paths the entries that an earlier connection of the session created */
     record Rejoin(List<String> paths) implements Local {
         @Override
         public void performOn(ReadRequestHandler handler, int xid) {
@@ -139,11 +142,11 @@ sealed interface ClientRequest {
     }
 
     /**
-     * Follows the keys below a path: the server sends their values, then each change.
+     * Subscribes to the keys under a path. The server sends their values and then each change.
      *
-     * @param id   chosen by the client, for this connection
-     * @param held zxid up to which the client has everything; -1 if it has nothing
-     * @param client the same on all its connections
+     * @param id chosen by the client, unique per connection
+     * @param held the zxid up to which the client is current, or -1
+     * @param client an ID shared by all of the client's connections
      */
     record Follow(
             int id,
@@ -160,7 +163,7 @@ sealed interface ClientRequest {
         }
     }
 
-    /** What has become of the values: all up to the zxid are taken, but for those that are refused. */
+    /** Acknowledges that all values up to the zxid were applied, except the rejected ones. */
     record Taken(int id, long zxid, List<DeliveryAck.Refusal> refused) implements Local {
         @Override
         public void performOn(ReadRequestHandler handler, int xid) {
@@ -187,13 +190,13 @@ sealed interface ClientRequest {
         }
     }
 
-    /** Answered at once, even if other requests are under way. */
+    /** Handled immediately, even while other requests are in flight. */
     record Auth(String scheme, byte[] credentials) implements ClientRequest {}
 
     /**
-     * One step of signing in by SASL, answered at once.
+     * One step of SASL authentication, handled immediately.
      *
-     * @param token null or empty at the beginning
+     * @param token null or empty in the first step
      */
     record Sasl(byte @Nullable [] token) implements ClientRequest {}
 
@@ -246,7 +249,7 @@ sealed interface ClientRequest {
         }
     }
 
-    /** @param ops only GetData, and GetChildren without its Stat; none has a watch */
+    /** @param ops only GetData, and GetChildren without a Stat; none sets a watch */
     record MultiRead(List<Local> ops) implements Local {
         @Override
         public void performOn(ReadRequestHandler handler, int xid) {
@@ -275,7 +278,7 @@ sealed interface ClientRequest {
         }
     }
 
-    /** The watches of an earlier connection, and the last zxid that it has seen. */
+    /** Restores the watches of an earlier connection, relative to the last zxid that it saw. */
     record SetWatches(
             long relativeZxid,
             List<String> data,
@@ -290,7 +293,7 @@ sealed interface ClientRequest {
         }
     }
 
-    /** Answers a request that this server does not support, or could not read. It never reaches the engine. */
+    /** The error response to an unsupported or malformed request, which never reaches the engine. */
     record Refusal(ErrorCode why, boolean closes) implements Local {
         @Override
         public void performOn(ReadRequestHandler handler, int xid) {

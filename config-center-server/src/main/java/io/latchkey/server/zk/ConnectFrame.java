@@ -5,15 +5,15 @@ import io.latchkey.server.replica.SessionIds;
 import io.latchkey.zab.tree.Session;
 
 /**
- * The first frame of a connection, which opens a session or takes up an old one.
+ * The first frame of a connection, which creates or resumes a session.
  *
  * @param sessionId 0 for a new session
- * @param timeoutMs as the client wishes it
- * @param knowsReadOnly whether the client has sent the last byte, which very old clients leave out; the reply has it
- *                      only then
- * @param takesReadOnly whether the client also accepts a server that only reads
- * @param extension version of our own requests that the client would like to use beside ZooKeeper's; 0 for none
- * @param seeksLeader whether the client knows several servers, and prefers the leader
+ * @param timeoutMs the requested timeout
+ * @param knowsReadOnly whether the client sent the trailing read-only byte, which very old clients omit; the response
+ *     includes it only then
+ * @param takesReadOnly whether the client accepts a read-only server
+ * @param extension the requested version of the Latchkey protocol extension, or 0 for none
+ * @param seeksLeader whether the client knows several servers and prefers the leader
  */
 record ConnectFrame(
         long lastZxidSeen,
@@ -31,9 +31,9 @@ record ConnectFrame(
     private static final int PROTOCOL_VERSION = 0;
     private static final byte[] NO_PASSWORD = new byte[PASSWORD_BYTES];
 
-    /** @throws MalformedRequestException if the bytes are no such frame */
+    /** @throws MalformedRequestException if the bytes are not a connect frame */
     static ConnectFrame decode(JuteReader in) {
-        in.int32(); // the client's protocol version, which ZooKeeper does not look at either
+        in.int32(); // The client's protocol version, which ZooKeeper also ignores.
         long lastZxidSeen = in.int64();
         int timeoutMs = in.int32();
         long sessionId = in.int64();
@@ -53,7 +53,7 @@ record ConnectFrame(
                 seeksLeader);
     }
 
-    /** The version of the extension. Bytes behind it are ignored, since later versions may add something there. */
+    /** Reads the extension version. Trailing bytes are ignored, because later versions may add fields. */
     private static int extension(JuteReader in) {
         int bytes = in.remaining();
         if (bytes == 0) {
@@ -65,12 +65,12 @@ record ConnectFrame(
         return Math.max(0, Math.min(in.int32(), ProtocolExtension.VERSION));
     }
 
-    /** Answers that the session belongs to the client, on this connection. */
+    /** Writes the response that binds the session to this connection. */
     void accept(JuteWriter out, long id, byte[] itsPassword, int itsTimeoutMs) {
         answer(out, id, itsPassword, itsTimeoutMs, false, 0);
     }
 
-    /** The same on a server that only reads. */
+    /** Accepts the session on a read-only server. */
     void acceptReadOnly(JuteWriter out, Session session) {
         answer(out, session.id(), session.password(), session.timeoutMs(), true, 0);
     }
@@ -94,14 +94,14 @@ record ConnectFrame(
         out.end(start);
     }
 
-    /** Answers that the session has ended, or never belonged to this client. The client must start a new one. */
+    /** Responds that the session has ended or never belonged to this client, which must create a new one. */
     void refuse(JuteWriter out) {
         accept(out, 0, NO_PASSWORD, 0);
     }
 
     /**
-     * Answers that the client has seen transactions that this server does not have. False if the client would not
-     * understand that. Then it gets no answer, as with ZooKeeper.
+     * Responds that the client has seen transactions that this server lacks. Returns false if the client would not
+     * understand this, in which case it gets no response, as with ZooKeeper.
      */
     boolean tellBehind(JuteWriter out) {
         if (extension >= BEHIND_VERSION) {
@@ -111,8 +111,8 @@ record ConnectFrame(
     }
 
     /**
-     * Answers that another server leads; the session, if there is one, has not changed. Only for a client that
-     * {@link #seeksLeader}.
+     * Responds that another server is the leader, leaving any session unchanged. Only for a client that {@link
+     * #seeksLeader}.
      */
     void sendAway(JuteWriter out) {
         answer(out, 0, NO_PASSWORD, 0, false, ProtocolExtension.LEADER_ELSEWHERE);

@@ -7,8 +7,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLongArray;
 
 /**
- * The figures of a connection that others can ask for. Only the connection's loop writes them; any thread may read
- * them, perhaps a moment late.
+ * The statistics of a connection. Only its event loop writes them; any thread may read them, possibly slightly stale.
  */
 final class ConnectionStats {
     private static final long MS = TimeUnit.MILLISECONDS.toNanos(1);
@@ -22,7 +21,7 @@ final class ConnectionStats {
     private static final int LAST_FLUSH_NANOS = RECEIVED + 6;
     private static final int LAST_LATENCY_NANOS = RECEIVED + 7;
 
-    /** One object, since there may be very many connections. */
+    /** A single object, because there may be very many connections. */
     private final AtomicLongArray figures = new AtomicLongArray(LAST_LATENCY_NANOS + 1);
 
     private final MinAvgMaxRecorder latencyNanos = new MinAvgMaxRecorder(figures);
@@ -40,7 +39,7 @@ final class ConnectionStats {
         this.sessionId = sessionId;
     }
 
-    /** @param xid the client's number of the request; numbers of pings and similar requests are ignored */
+    /** @param xid the request's xid; those of pings and similar requests are ignored */
     void received(int xid, int type) {
         figures.lazySet(RECEIVED, figures.getPlain(RECEIVED) + 1);
         figures.lazySet(LAST_TYPE, type);
@@ -61,7 +60,7 @@ final class ConnectionStats {
         }
     }
 
-    /** Notes when something was sent last. */
+    /** Records the time of the last send. */
     void flushed() {
         figures.lazySet(LAST_FLUSH_NANOS, System.nanoTime());
     }
@@ -95,7 +94,7 @@ final class ConnectionStats {
                 user);
     }
 
-    /** The figures that ZooKeeper's tools show. */
+    /** Returns the statistics that ZooKeeper's tools show. */
     ClientStats figures(String address, boolean reads) {
         ClientStats.SessionFigures session = new ClientStats.SessionFigures(
                 sessionId,

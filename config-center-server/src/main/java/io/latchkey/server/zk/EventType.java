@@ -1,6 +1,6 @@
 package io.latchkey.server.zk;
 
-/** The kinds of watch events. */
+/** The types of watch events. */
 enum EventType {
     CREATED(1),
     DELETED(2),

@@ -11,20 +11,20 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the fields of one frame. Every length and count is compared with the bytes that are left before memory is
- * allocated. One reader serves a connection for all its frames. All methods throw {@link MalformedRequestException}.
+ * Reads the fields of one frame. Every length and count is checked against the remaining bytes before memory is
+ * allocated. A connection reuses one reader for all frames. All methods throw {@link MalformedRequestException}.
  */
 final class JuteReader {
     private static final int STRING_BYTES_MIN = 4;
     private static final int ACL_BYTES_MIN = 12;
-    /** The first capacity of a list. It grows from there, so that a large count alone takes no memory. */
+    /** The maximum initial capacity of a list, so that a large count alone allocates no memory. */
     private static final int LIST_START_MAX = 256;
 
     private ByteBuf in = Unpooled.EMPTY_BUFFER;
     private int at;
     private int end;
 
-    /** Reads {@code length} bytes of {@code in} from now on. The indexes of {@code in} do not change. */
+    /** Starts reading {@code length} bytes of {@code in}, without changing its indexes. */
     JuteReader reset(ByteBuf in, int from, int length) {
         this.in = in;
         this.at = from;
@@ -72,7 +72,7 @@ final class JuteReader {
         return in.toString(from, length, StandardCharsets.UTF_8);
     }
 
-    /** Reads a text; "" in place of null. */
+    /** Reads a string, mapping null to "". */
     String text() {
         String text = string();
         return text == null ? "" : text;
@@ -98,10 +98,7 @@ final class JuteReader {
         return paths;
     }
 
-    /**
-     * Reads an ACL. Missing names become empty ones, and so does the scheme that only this server may use. The leader
-     * refuses ACLs with empty names.
-     */
+    /** Reads an ACL. Missing names and the server-only scheme become empty strings, which the leader rejects. */
     List<Acl> acl() {
         int count = count(ACL_BYTES_MIN);
         List<Acl> acl = new ArrayList<>(Math.min(count, LIST_START_MAX));
@@ -116,7 +113,7 @@ final class JuteReader {
         return acl.equals(Acl.OPEN) ? Acl.OPEN : List.copyOf(acl);
     }
 
-    /** A negative count stands for no list, which is treated as an empty one. */
+    /** A negative count denotes a null list, which is treated as empty. */
     int count(int elementBytesMin) {
         int count = int32();
         if (count > remaining() / elementBytesMin) {

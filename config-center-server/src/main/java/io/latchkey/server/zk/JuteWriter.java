@@ -9,7 +9,7 @@ import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Writes fields and frames to a buffer that grows when it must. */
+/** Writes fields and frames to a growable buffer. */
 final class JuteWriter {
     private ByteBuf out;
 
@@ -17,18 +17,18 @@ final class JuteWriter {
         this.out = out;
     }
 
-    /** Writes to {@code out} from now on. */
+    /** Starts writing to {@code out}. */
     JuteWriter reset(ByteBuf out) {
         this.out = out;
         return this;
     }
 
-    /** The position of the next byte, for {@link #since}. */
+    /** Returns the position of the next byte, for {@link #since}. */
     int position() {
         return out.writerIndex();
     }
 
-    /** Leaves room for the length of a frame; give the result to {@link #end}. */
+    /** Reserves space for a frame's length. Pass the result to {@link #end}. */
     int begin() {
         int start = out.writerIndex();
         out.writeInt(0);
@@ -39,7 +39,7 @@ final class JuteWriter {
         out.setInt(start, out.writerIndex() - start - Integer.BYTES);
     }
 
-    /** Bytes written since {@link #begin} or {@link #position}. */
+    /** Returns the bytes written since {@link #begin} or {@link #position}. */
     int since(int start) {
         return out.writerIndex() - start;
     }
@@ -65,7 +65,7 @@ final class JuteWriter {
         }
     }
 
-    /** Bytes that are encoded already. */
+    /** Writes bytes that are already encoded. */
     void raw(byte[] encoded) {
         out.writeBytes(encoded);
     }
@@ -92,7 +92,7 @@ final class JuteWriter {
         }
     }
 
-    /** Writes the text alone, without a length. */
+    /** Writes text without a length prefix. */
     void text(String text) {
         out.writeCharSequence(text, StandardCharsets.UTF_8);
     }

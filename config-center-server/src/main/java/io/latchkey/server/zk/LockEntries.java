@@ -16,30 +16,29 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The entries in queues of locks that the connections of one loop have made. Tells a connection when its entry is
- * granted or taken away, and once if kazoo uses the same queue. When an entry is deleted, it only looks at the first of
- * those that wait for that lock on this loop. It never has more entries than the sessions of these connections have in
- * the tree.
+ * Tracks the lock queue entries created by one event loop's connections. Notifies a connection when its entry is
+ * granted or removed, and once if kazoo uses the same queue. A deletion examines only this event loop's first waiters
+ * for that lock. It never holds more entries than those connections' sessions have in the tree.
  *
- * <p>Belongs to its loop.
+ * <p>Confined to its event loop.
  */
 final class LockEntries {
-    /** A connection that has made an entry. */
+    /** A connection that has created an entry. */
     interface Listener {
         long sessionId();
 
         void onEntry(LockEntry entry, long zxid);
     }
 
-    /** @param position the position in the queue; null if the node is no entry of a queue, and so is never granted */
+    /** @param position the position in the queue, or null if the znode is not a queue entry and so is never granted */
     private record Registration(LockEntry entry, @Nullable QueuePosition position, Listener listener) {}
 
-    /** The entries of this loop's connections in one queue. */
+    /** The entries of this event loop's connections in one queue. */
     private static final class LocalQueue {
         final Map<String, Registration> all = new HashMap<>();
-        /** Sorted as the queue is, which may differ from the order in which the entries were made. */
+        /** In queue order, which may differ from creation order. */
         final TreeMap<QueuePosition, Registration> waiting = new TreeMap<>();
-        /** Whether kazoo was seen there since this loop has had entries in the queue. */
+        /** Whether kazoo has been seen in the queue while this event loop has had entries in it. */
         boolean kazoos;
 
         LocalQueue(boolean kazoos) {
@@ -61,11 +60,10 @@ final class LockEntries {
     }
 
     /**
-     * From now on the connection is told what becomes of that entry. If it has changed since the last answer, the
-     * connection is told at once.
+     * Starts notifying the connection about the entry, immediately if it has changed since the last response.
      *
      * @param told the entry as the client knows it
-     * @param now the tree as this loop has it
+     * @param now this event loop's current tree
      */
     void add(LockEntry told, Listener listener, DataTree now) {
         LockEntry entry = told.in(now);
@@ -123,7 +121,7 @@ final class LockEntries {
         }
     }
 
-    /** Tells the connections whose entries the transaction has changed. */
+    /** Notifies the connections whose entries the transaction changed. */
     void fire(Committed committed) {
         if (queues.isEmpty()) {
             return;
@@ -144,7 +142,7 @@ final class LockEntries {
         }
     }
 
-    /** kazoo does not wait for those who are there already, so they are told, even if they hold the lock. */
+    /** Kazoo does not wait for existing entries, so their owners are warned, even if they hold the lock. */
     private static void onKazoo(@Nullable LocalQueue local, long zxid) {
         if (local != null && !local.kazoos) {
             local.kazoos = true;
@@ -152,10 +150,7 @@ final class LockEntries {
         }
     }
 
-    /**
-     * An entry was deleted. If its own session deleted it, or has ended, the client knows that already; otherwise it is
-     * told.
-     */
+    /** Handles a deleted entry. The client is notified unless its own session deleted the entry or has ended. */
     private void onDeleted(LocalQueue local, String path, Committed committed) {
         Registration registration = local.all.get(path);
         if (registration == null) {

@@ -5,23 +5,23 @@ import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.ZNode;
 
 /**
- * An entry in the queue of a lock.
+ * An entry in a lock queue.
  *
- * @param path of the entry
- * @param czxid of the entry, the fencing token; 0 if there is none
+ * @param path the entry's path
+ * @param czxid the entry's czxid, which is the fencing token, or 0 if there is none
  */
 record LockEntry(String path, long czxid, State state) {
-    /** The state of an entry in the queue of a lock. */
+    /** The state of a queue entry. */
     enum State {
-        /** Others are before it. */
+        /** Other entries are ahead of it. */
         QUEUED(0),
         /** It holds the lock. */
         GRANTED(1),
-        /** It was taken away, or belongs to another session. */
+        /** It was removed, or belongs to another session. */
         GONE(2),
         /**
-         * It stands as before, but kazoo uses the queue too, and may take itself for the holder. Told beside the other
-         * states, and only to clients that know it.
+         * Its state is unchanged, but kazoo also uses the queue and may consider itself the holder. Sent in addition to
+         * the other states, and only to clients that support it.
          */
         BESIDE_KAZOO(3);
 
@@ -32,13 +32,13 @@ record LockEntry(String path, long czxid, State state) {
             this.code = code;
         }
 
-        /** Whether clients know it that have agreed on that version of our own requests. */
+        /** Returns whether clients with this extension version support the state. */
         boolean isKnownTo(int extension) {
             return this != BESIDE_KAZOO || extension >= KAZOO_VERSION;
         }
     }
 
-    /** The entry as the tree has it; it counts as gone if it belongs to another session. */
+    /** Reads the entry from the tree. It is treated as gone if it belongs to another session. */
     static LockEntry of(String path, long sessionId, DataTree tree) {
         ZNode node = tree.node(path);
         return node == null || sessionId == 0 || node.owner() != sessionId
@@ -46,7 +46,7 @@ record LockEntry(String path, long czxid, State state) {
                 : new LockEntry(path, node.czxid(), state(path, tree));
     }
 
-    /** The same entry in a newer tree. */
+    /** Returns this entry's state in a newer tree. */
     LockEntry in(DataTree tree) {
         ZNode node = tree.node(path);
         boolean there = node != null && node.czxid() == czxid;

@@ -11,8 +11,8 @@ import java.util.function.Supplier;
 
 /**
  * Applies the memory limits to the connections of one event loop of the client port. A connection that needs more
- * buffer memory than is available waits here, and stalled connections are closed when others need their memory. Loop
- * only.
+ * buffer memory than is available waits here, and stalled connections are closed when others need their memory.
+ * Confined to the event loop.
  */
 final class LoopMemory {
     private static final int RESUMED_AT_ONCE = 64;

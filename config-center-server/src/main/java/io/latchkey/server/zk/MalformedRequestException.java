@@ -1,8 +1,8 @@
 package io.latchkey.server.zk;
 
 /**
- * The bytes of a request are malformed. This exception has no stack trace, which would cost much, since anybody can
- * cause it.
+ * Thrown for a malformed request. It has no stack trace, which would be expensive for an exception that any client can
+ * trigger.
  */
 final class MalformedRequestException extends RuntimeException {
     private static final long serialVersionUID = 1;

@@ -3,14 +3,16 @@ package io.latchkey.server.zk;
 import io.latchkey.server.monitoring.MinAvgMax;
 import java.util.concurrent.atomic.AtomicLongArray;
 
-/** Counts values of one kind. One loop writes, any thread may read, perhaps a moment late. */
+/**
+ * Accumulates statistics for one kind of value. One event loop writes; any thread may read, possibly slightly stale.
+ */
 final class MinAvgMaxRecorder {
     private static final int COUNT = 0;
     private static final int SUM = 1;
     private static final int MIN = 2;
     private static final int MAX = 3;
 
-    /** How many figures it needs. */
+    /** The number of array slots used. */
     static final int SIZE = MAX + 1;
 
     private final AtomicLongArray figures;
@@ -19,13 +21,13 @@ final class MinAvgMaxRecorder {
         this(new AtomicLongArray(SIZE));
     }
 
-    /** @param figures of which it uses the first ones; what is behind them is not its own */
+    /** @param figures the backing array, of which only the first slots are used */
     MinAvgMaxRecorder(AtomicLongArray figures) {
         this.figures = figures;
         reset();
     }
 
-    /** @param value at least 0 */
+    /** @param value must not be negative */
     void add(long value) {
         if (value != 0) {
             figures.lazySet(SUM, figures.getPlain(SUM) + value);
@@ -54,11 +56,11 @@ final class MinAvgMaxRecorder {
         return spread(1);
     }
 
-    /** @param unit by how much values are divided for the result */
+    /** @param unit the divisor applied to the result */
     MinAvgMax spread(long unit) {
         long values = figures.get(COUNT);
         long least = figures.get(MIN);
-        return values == 0 || least == Long.MAX_VALUE // counted anew just now
+        return values == 0 || least == Long.MAX_VALUE // The counter has just been reset.
                 ? MinAvgMax.NONE
                 : new MinAvgMax(values, (double) figures.get(SUM) / unit, least / unit, figures.get(MAX) / unit);
     }

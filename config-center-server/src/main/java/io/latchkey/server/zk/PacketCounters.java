@@ -5,7 +5,10 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Counts the packets of one loop's connections, and how long answers took. The loop writes, any thread may read. */
+/**
+ * Counts the packets and response latencies of one event loop's connections. The event loop writes; any thread may
+ * read.
+ */
 final class PacketCounters {
     private static final long MS = TimeUnit.MILLISECONDS.toNanos(1);
 
@@ -18,22 +21,22 @@ final class PacketCounters {
     private final MinAvgMaxRecorder readNanos = new MinAvgMaxRecorder();
     private final MinAvgMaxRecorder updateNanos = new MinAvgMaxRecorder();
 
-    /** @param bytes of the frame, its length included */
+    /** @param bytes the frame size, including the length prefix */
     void received(int bytes) {
         receivedBytes.add(bytes);
     }
 
-    /** A frame is written. */
+    /** Counts a sent frame. */
     void sent() {
         sent.lazySet(sent.getPlain() + 1);
     }
 
-    /** Adds the length of the frame that was written last. */
+    /** Adds the size of the last sent frame. */
     void sentBytes(int bytes, boolean event) {
         (event ? eventBytes : answerBytes).add(bytes);
     }
 
-    /** A connection has asked for a session. */
+    /** Counts a session request. */
     void opened() {
         opened.lazySet(opened.getPlain() + 1);
     }
@@ -42,7 +45,7 @@ final class PacketCounters {
         closed.lazySet(closed.getPlain() + 1);
     }
 
-    /** @param nanos how long it took; 0 if the request was answered in the turn in which it came */
+    /** @param nanos the latency, or 0 if the response was sent in the task that received the request */
     void answered(boolean update, long nanos) {
         (update ? updateNanos : readNanos).add(nanos);
     }

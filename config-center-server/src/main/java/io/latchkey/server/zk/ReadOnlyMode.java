@@ -6,20 +6,20 @@ import java.security.MessageDigest;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a server without a leader serves clients that have agreed to that: they can read what the server has. When there
- * is a leader again, the connection is closed, and the client comes back for full service.
+ * Serves reads without a leader, to clients that accept read-only mode. When a leader is available again, the
+ * connection is closed and the client reconnects for full service.
  */
 final class ReadOnlyMode {
     private static final ClientRequest NOT_HERE = new ClientRequest.Refusal(ErrorCode.NOT_READ_ONLY, false);
-    /** Without a leader the session can't be closed. It lives on until it times out. */
+    /** A session cannot be closed without a leader, so it remains until it times out. */
     private static final ClientRequest GOOD_BYE = new ClientRequest.Refusal(ErrorCode.OK, true);
 
     private ReadOnlyMode() {}
 
     /**
-     * The session that the client had, or a new one that only this server knows.
+     * Returns the client's existing session, or a new one known only to this server.
      *
-     * @return null if it asks for a session that is unknown or belongs to somebody else
+     * @return null if the requested session is unknown or belongs to another client
      */
     static @Nullable Session open(ConnectFrame handshake, ZkLoop loop) {
         if (handshake.sessionId() == 0) {
@@ -31,7 +31,7 @@ final class ReadOnlyMode {
         return known ? session : null;
     }
 
-    /** What to do with a request without a leader: reads are done as usual, other requests are refused. */
+    /** Passes reads through and replaces all other requests with a rejection. */
     static ClientRequest admitted(ClientRequest request) {
         if (request instanceof ClientRequest.CloseSession) {
             return GOOD_BYE;

@@ -26,20 +26,17 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers requests that need no agreement between servers: it reads the loop's tree when the request has its turn. One
- * for each connection, on its loop.
+ * Serves requests that need no consensus, by reading the event loop's tree when each reaches the head of the queue. One
+ * instance per connection, confined to its event loop.
  */
 final class ReadRequestHandler {
-    /**
-     * Usual clients accept replies of about one megabyte. This leaves room for clients that are configured to accept
-     * more.
-     */
+    /** Clients accept responses of about 1 MB by default. This allows for clients configured to accept more. */
     private static final int MULTI_READ_BYTES_MAX = 8 << 20;
 
     private final RequestProcessor processor;
     private final ReplyStream replies;
     private final ZkLoop loop;
-    /** Null before the first one: most connections follow nothing, and there may be very many. */
+    /** Created lazily, because there may be very many connections and most have no subscriptions. */
     private @Nullable SubscriptionHandler follows;
 
     ReadRequestHandler(RequestProcessor processor, ReplyStream replies, ZkLoop loop) {
@@ -48,17 +45,17 @@ final class ReadRequestHandler {
         this.loop = loop;
     }
 
-    /** Handles requests about watches. */
+    /** Returns the handler of watch requests. */
     WatchRequestHandler watches() {
         return new WatchRequestHandler(processor, replies, loop.view(), loop.watches);
     }
 
-    /** Handles requests about locks. */
+    /** Returns the handler of lock requests. */
     LockRequests locks() {
         return new LockRequests(processor, replies, loop);
     }
 
-    /** Handles requests of those who follow the configuration. */
+    /** Returns the handler of configuration subscriptions. */
     SubscriptionHandler follows() {
         SubscriptionHandler present = follows;
         if (present == null) {
@@ -102,7 +99,9 @@ final class ReadRequestHandler {
         }
     }
 
-    /** How much a client may know by asking whether a node exists. Whoever may write there learns as much by that. */
+    /**
+     * What a client may learn from an exists request. A client with write permission could learn as much by writing.
+     */
     private record Existence(ClientReadFilter client, Sight read, Sight written) {
         static Existence of(RequestProcessor processor, ClientRequest.Exists r) {
             ClientReadFilter client = processor.sight();
@@ -144,14 +143,14 @@ final class ReadRequestHandler {
         replies.answer(zxid, data, out -> out.data(xid, zxid, data, told));
     }
 
-    /** A folder has no value to read. */
+    /** Audits a read. A folder has no value to read. */
     private void noteRead(String path, @Nullable ZNode node, @Nullable ErrorCode problem) {
         if (problem != null || (node != null && node.dataLength() > 0)) {
             loop.notedReads.note(loop.view().tree(), path, problem == null, processor.caller());
         }
     }
 
-    /** Answers a read that can't be done: because of a problem, or as there is no node or no room for its watch. */
+    /** Sends the error response if the read is denied, the znode is absent, or there is no capacity for its watch. */
     private boolean isRefused(int xid, String path, @Nullable ZNode node, @Nullable ErrorCode problem, boolean watch) {
         ErrorCode why = problem != null ? problem : node == null ? ErrorCode.NO_NODE : watchProblem(path, watch);
         if (why != null) {
@@ -161,8 +160,8 @@ final class ReadRequestHandler {
     }
 
     /**
-     * The data of a node. The node with the members is special: the tree does not have them before their first change,
-     * but clients read them there.
+     * Returns a znode's data. The membership znode is special: clients read it even before the first change stores it
+     * in the tree.
      */
     private byte @Nullable [] data(ClientReadFilter seen, String path, ZNode node) {
         return path.equals(Request.StoreMembers.ZOOKEEPER_PATH) && seen.seesAll(path)
@@ -201,7 +200,7 @@ final class ReadRequestHandler {
                 zxid, out -> out.acl(xid, zxid, masked ? masked(acl) : acl, HiddenDefaultNodes.stat(r.path(), node)));
     }
 
-    /** Hides the hashes of passwords, since only those who may set the ACL may see them. */
+    /** Masks password hashes, which only clients that may set the ACL may see. */
     private static List<Acl> masked(List<Acl> acl) {
         List<Acl> masked = new ArrayList<>(acl.size());
         for (Acl entry : acl) {
@@ -271,8 +270,8 @@ final class ReadRequestHandler {
     }
 
     /**
-     * Writes the replies of a multi. When the reply gets too long, the remaining ops are refused one by one, since a
-     * small request may ask for very much.
+     * Writes the results of a multi. Once the response is too large, each remaining operation fails, because a small
+     * request can ask for a very large response.
      */
     private static void writeMulti(
             ReplyCodec out, int xid, List<ClientRequest.Local> ops, DataTree tree, ClientReadFilter seen) {
@@ -330,8 +329,8 @@ final class ReadRequestHandler {
     }
 
     /**
-     * Handles Latchkey's own requests about locks, for connections that have agreed on them. One for each connection,
-     * on its loop.
+     * Handles the lock requests of the Latchkey protocol extension. One instance per connection, confined to its event
+     * loop.
      */
     static final class LockRequests {
         private final RequestProcessor processor;
@@ -346,22 +345,20 @@ final class ReadRequestHandler {
             this.lockEntries = loop.lockEntries;
         }
 
-        /** Whether a request that must be granted at once would fail, as far as this loop knows. */
+        /** Returns whether a non-waiting request would fail, according to this event loop's view. */
         boolean isHeld(ClientRequest.LockRequest r) {
             return !r.isFree(view.tree());
         }
 
         /**
-         * Whether the client may know that. If not, the leader refuses the request, whether the lock is held or not.
+         * Returns whether the client may know that. If not, the leader rejects the request whether or not the lock is
+         * held.
          */
         boolean mayTell(ClientRequest.LockRequest r) {
             return r.queues().stream().allMatch(queue -> processor.sight().seesAll(queue));
         }
 
-        /**
-         * Answers with the state just after the transaction. If it has changed since, another frame behind the answer
-         * tells that.
-         */
+        /** Responds with the state immediately after the transaction. Any later change follows in a separate frame. */
         void answer(int xid, ClientRequest.Acquire r, Committed committed) {
             List<Request.NewEntry> entries = r.request().entries();
             List<LockEntry> told = new ArrayList<>(entries.size());
@@ -375,8 +372,8 @@ final class ReadRequestHandler {
         }
 
         /**
-         * Answers with the permits, or with an entry in the queue. The client watches permits itself; the server tells
-         * what becomes of an entry.
+         * Responds with the permits or a queue entry. The client watches permits itself, and the server reports changes
+         * to an entry.
          */
         void answer(int xid, ClientRequest.TakePermits r, Committed committed) {
             List<LockEntry> told = new ArrayList<>();
@@ -406,12 +403,11 @@ final class ReadRequestHandler {
                     held.add(created.path());
                 }
             }
-            held.removeIf(
-                    path -> ZPath.parent(path).equals(r.entry().queue())); // this is an entry in the queue, no permit
+            held.removeIf(path -> ZPath.parent(path).equals(r.entry().queue())); // A queue entry rather than a permit.
             return held;
         }
 
-        /** @param fromEnd the position in the results, counted from the end, since the entries are made last */
+        /** @param fromEnd the index in the results from the end, because entries are created last */
         private String path(Request.NewEntry entry, int fromEnd, Committed committed) {
             if (committed.result() instanceof Result.Multi made
                     && made.ops().get(made.ops().size() + fromEnd) instanceof Result.Created created) {
@@ -421,7 +417,7 @@ final class ReadRequestHandler {
             return ZPath.child(entry.queue(), name == null ? entry.prefix() : name);
         }
 
-        /** This connection takes over the entries that an earlier connection of the session had. */
+        /** Takes over the entries of an earlier connection of the session. */
         void rejoin(int xid, ClientRequest.Rejoin r) {
             DataTree tree = view.tree();
             List<LockEntry> told = new ArrayList<>(r.paths().size());

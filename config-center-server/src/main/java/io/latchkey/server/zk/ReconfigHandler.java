@@ -24,9 +24,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns a {@code reconfig} request into a request to the engine. It checks who may send it and to which configuration
- * it applies, and computes the members that it asks for. The leader orders the result like any write, even if it is a
- * refusal.
+ * Converts a {@code reconfig} request to an engine request. Checks the caller's permission and the base configuration,
+ * and computes the new members. The leader orders the result like any write, even if it is a rejection.
  */
 final class ReconfigHandler {
     private static final long ANY_CONFIG = -1;
@@ -34,13 +33,13 @@ final class ReconfigHandler {
     final ClusterMembers membership;
     private final boolean enabled;
 
-    /** @param enabled whether clients may change the members */
+    /** @param enabled whether clients may change the membership */
     ReconfigHandler(ClusterMembers membership, boolean enabled) {
         this.membership = membership;
         this.enabled = enabled;
     }
 
-    /** @param tree the newest tree that this loop has */
+    /** @param tree this event loop's latest tree */
     Request resolve(ClientRequest.Reconfig reconfig, Caller caller, AccessPolicy rights, DataTree tree) {
         if (!enabled) {
             return new Request.Refused(ErrorCode.RECONFIG_DISABLED);
@@ -60,7 +59,7 @@ final class ReconfigHandler {
             QuorumConfig next = reconfig.newMembers() == null
                     ? incremental(now, reconfig)
                     : MembershipChange.full(servers(reconfig.newMembers()));
-            // after all else, as ZooKeeper does it: clients expect its errors in this order
+            // Check permission last, as ZooKeeper does, because clients expect its errors in this order.
             return administrator || allowsAcl(caller, tree)
                     ? new Request.Reconfigure(QuorumFormat.encode(next), membership.zxid(tree))
                     : new Request.Refused(ErrorCode.NO_AUTH);
@@ -74,7 +73,7 @@ final class ReconfigHandler {
         return node != null && AccessRules.allows(node.acl(), Acl.WRITE, caller);
     }
 
-    /** As the text that clients read has it in its last line. */
+    /** Returns the version shown in the last line of the configuration text. */
     private long version(DataTree tree) {
         if (membership.zxid(tree) == 0) {
             return 0;
@@ -109,7 +108,7 @@ final class ReconfigHandler {
         return servers.servers();
     }
 
-    /** ZooKeeper's client sends a list with commas, and the text of a file with its lines. */
+    /** ZooKeeper's client sends either a comma-separated list or the lines of a file. */
     private static List<String> parts(@Nullable String text) {
         return text == null || text.isBlank() ? List.of() : List.of(text.strip().split("\\s*[,\\n]\\s*"));
     }

@@ -12,11 +12,9 @@ import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Writes replies and events as frames. Each method writes one whole frame, except those for parts of a multi. */
+/** Encodes responses and events. Each method writes one whole frame, except those for the parts of a multi. */
 final class ReplyCodec {
-    /**
-     * For events that tell what a client has missed, since no single transaction caused them, and for unknown requests.
-     */
+    /** The zxid for catch-up events, which no single transaction caused, and for unknown requests. */
     static final long NO_ZXID = -1;
 
     private static final int SYNC_CONNECTED = 3;
@@ -37,7 +35,7 @@ final class ReplyCodec {
         return start;
     }
 
-    /** Writes a header alone: the reply to requests that return nothing, and to those that failed. */
+    /** Writes a header-only response, for requests that return nothing and for failures. */
     void header(int xid, long zxid, ErrorCode err) {
         int start = out.begin();
         out.int32(xid);
@@ -46,7 +44,7 @@ final class ReplyCodec {
         out.end(start);
     }
 
-    /** A step of signing in by SASL. Clients read the body even if there is an error. */
+    /** Writes a SASL step. Clients read the body even if there is an error. */
     void sasl(int xid, ErrorCode err, byte @Nullable [] token) {
         int start = out.begin();
         out.int32(xid);
@@ -84,7 +82,7 @@ final class ReplyCodec {
         out.end(start);
     }
 
-    /** @param stat null for the requests whose reply has none */
+    /** @param stat null for requests whose response has no Stat */
     void children(int xid, long zxid, Collection<String> names, @Nullable Stat stat) {
         int start = begin(xid, zxid);
         out.strings(names);
@@ -116,7 +114,7 @@ final class ReplyCodec {
         out.end(start);
     }
 
-    /** Tells what has become of an entry in a queue since the last answer about it. */
+    /** Reports a change to a queue entry since the last response about it. */
     void entry(long zxid, LockEntry entry) {
         int start = begin(Xid.ENTRY, zxid);
         entryBody(entry);
@@ -124,10 +122,11 @@ final class ReplyCodec {
     }
 
     /**
-     * Keys with their values for a client that follows them.
+     * Pushes keys and values to a subscriber.
      *
-     * @param flags {@link ProtocolExtension#FIRST}, {@link ProtocolExtension#LAST} and {@link ProtocolExtension#REPLACED}
-     * @param keys  as {@link SubscriptionHandler.KeyFollower} encodes them
+     * @param flags {@link ProtocolExtension#FIRST}, {@link ProtocolExtension#LAST} and {@link
+     *     ProtocolExtension#REPLACED}
+     * @param keys as encoded by {@link SubscriptionHandler.KeyFollower}
      */
     void pushed(long zxid, int id, int flags, byte[] keys) {
         int start = begin(Xid.PUSH, zxid);
@@ -150,7 +149,7 @@ final class ReplyCodec {
         out.int32(entry.state().code);
     }
 
-    /** The reply of an ordered request that succeeded or failed as a whole, or of a multi. */
+    /** Writes the response to a single ordered request or a multi. */
     void result(int xid, long zxid, ClientRequest.Ordered request, Result told) {
         Result result = request.op() == OpCode.MULTI ? told : ofOne(told);
         if (result instanceof Result.Failed r) {
@@ -170,7 +169,7 @@ final class ReplyCodec {
         }
     }
 
-    /** Replacing a node that nobody has used takes two steps. The client is only told of the second. */
+    /** Replacing an unused default znode takes two steps, of which the client sees only the second. */
     private static Result ofOne(Result result) {
         return result instanceof Result.Multi r && !r.ops().isEmpty()
                 ? r.ops().get(r.ops().size() - 1)
@@ -203,12 +202,12 @@ final class ReplyCodec {
         multiEnd();
     }
 
-    /** Begins the reply to a multi of reads. Its parts follow, then {@link #endMulti}. */
+    /** Starts the response to a read-only multi. Its parts follow, then {@link #endMulti}. */
     int beginMulti(int xid, long zxid) {
         return begin(xid, zxid);
     }
 
-    /** How long the reply is so far. */
+    /** Returns the size of the response so far. */
     int multiBytes(int start) {
         return out.since(start);
     }

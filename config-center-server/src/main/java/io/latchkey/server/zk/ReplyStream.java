@@ -279,7 +279,7 @@ final class ReplyStream {
         if (!succeeded) {
             channel.close().addListener(ChannelFutureListener.FIRE_EXCEPTION_ON_FAILURE);
         } else if (blocked && inFlightBytes == 0) {
-            connection.resumeLater(); // small frames fit again
+            connection.resumeLater(); // Small frames fit again.
         }
         if (charged) {
             loop.memory.freed();

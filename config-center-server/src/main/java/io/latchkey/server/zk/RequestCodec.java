@@ -15,8 +15,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns the body of a request frame into a {@link ClientRequest}, which is complete and well-formed. A request that
- * can't be read is refused here. Bytes behind the record are ignored, as with ZooKeeper.
+ * Decodes the body of a request frame into a complete, well-formed {@link ClientRequest}. Malformed requests are
+ * rejected here. As in ZooKeeper, trailing bytes are ignored.
  */
 final class RequestCodec {
     private static final int TTL_FLAGS_MIN = 5;
@@ -30,7 +30,7 @@ final class RequestCodec {
 
     private static final ClientRequest PING = new ClientRequest.Ping();
     private static final ClientRequest WHO_AM_I = new ClientRequest.WhoAmI();
-    /** ZooKeeper closes the connection too: after an unknown request, nobody knows what the client expects. */
+    /** As in ZooKeeper, an unknown request closes the connection, because the expected response is unknown. */
     private static final ClientRequest UNKNOWN = new ClientRequest.Refusal(ErrorCode.UNIMPLEMENTED, true);
 
     private static final ClientRequest MALFORMED = new ClientRequest.Refusal(ErrorCode.MARSHALLING_ERROR, false);
@@ -38,9 +38,9 @@ final class RequestCodec {
     private RequestCodec() {}
 
     /**
-     * @param type as in the request header
-     * @param sessionId of the connection, for requests that end it
-     * @param extended whether the connection has agreed on our own requests
+     * @param type the type in the request header
+     * @param sessionId the connection's session, for requests that close it
+     * @param extended whether the connection has negotiated the Latchkey extension
      */
     static ClientRequest decode(int type, JuteReader in, long sessionId, boolean extended) {
         OpCode op = OpCode.of(type);
@@ -133,8 +133,8 @@ final class RequestCodec {
     }
 
     /**
-     * Reads the creation of a node. Unknown flags are no malformed request: the leader refuses them, in the session's
-     * order, like any write that fails.
+     * Decodes a create request. Unknown flags are not malformed: the leader rejects them in session order, like any
+     * failing write.
      */
     private static Request create(JuteReader in) {
         String path = in.path();
@@ -158,7 +158,7 @@ final class RequestCodec {
         return new Request.Refused(ErrorCode.BAD_ARGUMENTS);
     }
 
-    /** The same request on a server that makes no nodes with a time to live. */
+    /** Adapts the request for a server with TTL znodes disabled. */
     static Request withoutTtl(Request request) {
         if (request instanceof Request.Multi multi) {
             return new Request.Multi(
@@ -240,7 +240,7 @@ final class RequestCodec {
         List<ClientRequest.Local> ops = new ArrayList<>();
         for (OpCode op = nextOp(in); op != null; op = nextOp(in)) {
             String path = in.path();
-            in.bool(); // a multi leaves no watches
+            in.bool(); // A multi sets no watches.
             if (op == OpCode.GET_DATA) {
                 ops.add(new ClientRequest.GetData(path, false));
             } else if (op == OpCode.GET_CHILDREN) {
@@ -252,11 +252,11 @@ final class RequestCodec {
         return List.copyOf(ops);
     }
 
-    /** Null at the end of the multi. */
+    /** Returns null at the end of the multi. */
     private static @Nullable OpCode nextOp(JuteReader in) {
         int type = in.int32();
         boolean done = in.bool();
-        in.int32(); // an error code, which only replies use
+        in.int32(); // An error code, used only in responses.
         if (done) {
             return null;
         }
@@ -268,7 +268,7 @@ final class RequestCodec {
     }
 
     private static ClientRequest auth(JuteReader in) {
-        in.int32(); // a type that was never used
+        in.int32(); // A type field that was never used.
         String scheme = in.string();
         byte[] credentials = in.buffer();
         return new ClientRequest.Auth(scheme == null ? "" : scheme, credentials == null ? new byte[0] : credentials);

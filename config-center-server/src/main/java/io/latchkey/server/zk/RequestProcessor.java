@@ -21,15 +21,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles the requests of one connection, each in its turn, which {@link RequestSequencer} gives, and sends answers and
- * events. The content of an answer is decided in this turn, even if the client has no room for it yet. Otherwise, a
- * slow reader would see its own later writes in it. The same holds for events.
+ * Handles one connection's requests in the order that {@link RequestSequencer} determines, and sends responses and
+ * events. The content of a response is fixed when its request is handled, even if the client cannot receive it yet;
+ * otherwise a slow reader would see its own later writes in it. The same applies to events.
  *
- * <p>Belongs to its connection's loop.
+ * <p>Confined to the connection's event loop.
  */
 final class RequestProcessor implements WatchingConnection, LockEntries.Listener {
     private static final int HEADER_BYTES = 8;
-    /** The memory that an event takes, without its path. */
+    /** The memory of an event, excluding its path. */
     private static final int EVENT_BYTES = 128;
 
     private static final ClientRequest DISK_LOW = new ClientRequest.Refusal(ErrorCode.NOT_READ_ONLY, false);
@@ -66,9 +66,9 @@ final class RequestProcessor implements WatchingConnection, LockEntries.Listener
     }
 
     /**
-     * The session belongs to this connection from now on.
+     * Binds the session to this connection.
      *
-     * @param extension version of our own requests that both sides have agreed on; 0 for none
+     * @param extension the negotiated version of the Latchkey extension, or 0 for none
      */
     void begin(Session session, int extension) {
         this.extension = extension;
@@ -77,7 +77,7 @@ final class RequestProcessor implements WatchingConnection, LockEntries.Listener
         signIn.begin();
     }
 
-    /** The session belongs to this connection as long as the server has no leader. */
+    /** Binds the session to this connection for as long as the server has no leader. */
     void beginReadOnly(Session session) {
         begin(session, 0);
         readOnly = true;
@@ -88,7 +88,7 @@ final class RequestProcessor implements WatchingConnection, LockEntries.Listener
         return sessionId;
     }
 
-    /** Identifies the transaction by which the connection got its session. */
+    /** Identifies the transaction that bound the session to this connection. */
     long attachment() {
         return attachment;
     }
@@ -97,12 +97,12 @@ final class RequestProcessor implements WatchingConnection, LockEntries.Listener
         return signIn.caller();
     }
 
-    /** What the client may see now. */
+    /** Returns what the client may currently see. */
     ClientReadFilter sight() {
         return new ClientReadFilter(reads.scope(loop.rights(), caller()), caller(), extension > 0);
     }
 
-    /** How much the client may know of a node because its roles allow it to write there. */
+    /** Returns the visibility of a znode that follows from the client's write permission. */
     Sight toWrite(String path) {
         return ClientReads.toWrite(loop.rights(), caller(), path);
     }
@@ -111,7 +111,7 @@ final class RequestProcessor implements WatchingConnection, LockEntries.Listener
         connection.closeAfterReplies(why);
     }
 
-    /** @throws MalformedRequestException if not even a header is there */
+    /** @throws MalformedRequestException if the frame lacks even a header */
     void take(JuteReader frame) {
         int bytes = frame.remaining();
         if (bytes < HEADER_BYTES) {
@@ -141,7 +141,7 @@ final class RequestProcessor implements WatchingConnection, LockEntries.Listener
         }
     }
 
-    /** Refuses values that are not what their keys say. */
+    /** Rejects values that do not match their declared format. */
     private void lookAtValues(int xid, ClientRequest.Update request, int bytes) {
         DataTree tree = loop.view().tree();
         order.check("the published values", bytes, loop.validate(tree, request.request()), fault -> {
@@ -169,8 +169,8 @@ final class RequestProcessor implements WatchingConnection, LockEntries.Listener
     }
 
     /**
-     * Refuses writes that can't be done now. So they cost the disk nothing, and the client gets the refusal in its
-     * turn.
+     * Rejects writes that cannot be served now, so that they cost no disk I/O and the client receives the error in
+     * order.
      */
     private ClientRequest admitted(ClientRequest request) {
         if (readOnly) {
@@ -191,37 +191,38 @@ final class RequestProcessor implements WatchingConnection, LockEntries.Listener
         figures.answered(nanos);
     }
 
-    // ---- answers
+    // Responses.
 
-    /** A submission that opens or attaches a session, before there is a caller. */
+    /** Returns a submission that creates or attaches a session, before there is a caller. */
     Submission ofNobody(Request request) {
         return new Submission(0, 0, caller(), null, request);
     }
 
     void answerPing() {
         local.ping();
-        count(false, 0); // the duration of heartbeats says nothing about requests
+        count(false, 0); // Heartbeat latency would distort the request statistics.
     }
 
-    /** A lock that was to be taken at once is held. */
+    /** Responds that the lock of a non-waiting request is held. */
     void refuseHeld(int xid, long sinceNanos) {
         replies.answer(xid, loop.view().tree().zxid(), ErrorCode.NOT_EMPTY);
         count(true, System.nanoTime() - sinceNanos);
     }
 
-    /** A sync is done. */
+    /** Responds to a completed sync. */
     void answer(int xid, ClientRequest.Sync request, long sinceNanos) {
         long zxid = loop.view().tree().zxid();
         replies.answer(zxid, out -> out.path(xid, zxid, request.path()));
         count(false, System.nanoTime() - sinceNanos);
     }
 
-    /** @param sinceNanos when it came, by a monotonic clock */
+    /** @param sinceNanos the arrival time, on a monotonic clock */
     void answer(int xid, ClientRequest.Ordered request, Committed committed, long sinceNanos) {
         Result result = committed.result();
         if (request.op() == OpCode.RECONFIG && result instanceof Result.Updated r) {
             byte[] text = loop.server.reconfigurations.membership.zooKeeperText(committed.tree());
-            long zxid = loop.view().tree().zxid(); // others' changes may have been told since the commit
+            long zxid =
+                    loop.view().tree().zxid(); // Events for other clients' changes may have been sent since the commit.
             replies.answer(zxid, out -> out.data(xid, zxid, text, r.stat()));
             AuditEventRecorder.changedMembers(loop.view(), caller(), committed.tree());
         } else if (request instanceof ClientRequest.Acquire r && !(result instanceof Result.Failed)) {
@@ -242,7 +243,7 @@ final class RequestProcessor implements WatchingConnection, LockEntries.Listener
         }
     }
 
-    // ---- events
+    // Events.
 
     @Override
     public boolean mayKnow(EventType type, String path) {
@@ -274,12 +275,12 @@ final class RequestProcessor implements WatchingConnection, LockEntries.Listener
         return connection.isOpen();
     }
 
-    /** The connection will be closed: nothing more is pushed. */
+    /** Stops all pushes before the connection closes. */
     void leave() {
         local.follows().end(false);
     }
 
-    /** The client has read something. */
+    /** Called when the client's buffer has drained. */
     void onRoom() {
         local.follows().onRoom();
     }

@@ -18,20 +18,18 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The order of one connection's requests. This class alone decides whether another one may be taken, when each goes to
- * the engine, and when it is answered.
- *
+ * Sequences one connection's requests. Only this class decides whether another request is accepted, when each is
+ * submitted to the engine, and when its response is sent.
  * <ul>
- *   <li>None is taken while a sign-in or a value is being checked, while one waits for room in the engine, or while too
- *       many wait for their answers.
- *   <li>They go to the engine in the order in which they came. Syncs and changes of members hold back the writes behind
- *       them: they are not answered when a transaction is committed, but later, and reads in between must not see those
- *       writes.
- *   <li>They are answered in the same order: what this server can answer itself once it is the first, a write once it
- *       is committed, a sync once it is done.
+ *   <li>No request is accepted while an authentication or a value is being checked, while a request waits for capacity
+ *       in the engine, or while too many are outstanding.
+ *   <li>Requests are submitted in arrival order. Syncs and membership changes hold back later writes, because they
+ *       complete some time after a commit and the reads in between must not see those writes.
+ *   <li>Responses are sent in the same order: a local request when it reaches the head of the queue, a write when it is
+ *       committed, and a sync when it completes.
  * </ul>
  *
- * <p>Belongs to its connection's loop.
+ * <p>Confined to the connection's event loop.
  */
 final class RequestSequencer {
     /** A request exists as received bytes and in decoded form. */
@@ -44,18 +42,18 @@ final class RequestSequencer {
     private final ZkLoop loop;
     private final ReadRequestHandler local;
     private final ConnectionStats figures;
-    /** Those that wait for their answer, each with the next one: idle clients have no list. */
+    /** The head of an intrusive list of outstanding requests, so that idle clients allocate no list. */
     private @Nullable QueuedRequest first;
 
     private @Nullable QueuedRequest last;
     private int waiting;
     private long waitingBytes;
-    /** The engine had no room for it. It is submitted again later. */
+    /** The request that the engine had no capacity for, to be retried later. */
     private @Nullable QueuedRequest unsubmitted;
 
     private boolean checking;
     private int checkingBytes;
-    /** How many hold back the writes behind them. */
+    /** The number of requests that hold back later writes. */
     private int holding;
 
     RequestSequencer(RequestProcessor processor, ZkLoop loop, ReadRequestHandler local, ConnectionStats figures) {
@@ -66,9 +64,9 @@ final class RequestSequencer {
         this.figures = figures;
     }
 
-    // ---- what is taken
+    // Admission.
 
-    /** Whether one more request may be taken. While this is false, the connection is not read. */
+    /** Returns whether another request may be accepted. The connection is not read while this is false. */
     boolean mayTake() {
         ZkLimits limits = loop.server.config.limits();
         return unsubmitted == null
@@ -83,7 +81,7 @@ final class RequestSequencer {
         return COPIES * (waitingBytes + checkingBytes) + (long) QUEUED_BYTES * waiting;
     }
 
-    /** Whether a request that this server can answer itself is answered at once. */
+    /** Returns whether a local request can be served immediately. */
     boolean isEmpty() {
         return first == null;
     }
@@ -103,9 +101,9 @@ final class RequestSequencer {
     }
 
     /**
-     * Takes no further requests until something is checked.
+     * Pauses admission until a check completes.
      *
-     * @param what for the log
+     * @param what a description for the log
      */
     <T extends @Nullable Object> void check(String what, Future<T> checked, Consumer<T> answer) {
         check(what, 0, checked, answer);
@@ -128,7 +126,7 @@ final class RequestSequencer {
         });
     }
 
-    // ---- what goes to the engine
+    // Submission.
 
     private void offer(QueuedRequest one) {
         if (isTaken(one)) {
@@ -141,7 +139,7 @@ final class RequestSequencer {
         }
     }
 
-    /** Submits the waiting request again, since the engine may have room now. */
+    /** Retries the unsubmitted request, because the engine may now have capacity. */
     void retry() {
         QueuedRequest one = unsubmitted;
         if (!connection.isOpen()) {
@@ -153,7 +151,7 @@ final class RequestSequencer {
         loop.later(connection);
     }
 
-    /** Gives a request to the engine, if it needs the engine. False if it has to wait. */
+    /** Submits the request if it needs the engine. Returns false if it must wait. */
     private boolean isTaken(QueuedRequest one) {
         if (one.request() instanceof ClientRequest.LockRequest r && mayFail(r)) {
             one.looking = holding == 0 && isSyncTaken(one);
@@ -166,14 +164,14 @@ final class RequestSequencer {
         }
         if (one.request() instanceof ClientRequest.Ping) {
             loop.hears(processor);
-            return loop.view().sync(one); // a ping holds back nothing
+            return loop.view().sync(one); // A ping holds back nothing.
         }
         return !(one.request() instanceof ClientRequest.Sync) || isSyncTaken(one);
     }
 
     /**
-     * Whether the lock seems to be held. Then it is looked at again after a sync, before a transaction is spent on it.
-     * That sync holds back writes until then, since the lock must come before them.
+     * Returns whether the lock appears to be held. If so, it is rechecked after a sync before a transaction is spent on
+     * it. That sync holds back later writes, because the lock must precede them.
      */
     private boolean mayFail(ClientRequest.LockRequest r) {
         return r.onlyIfFree() && local.locks().isHeld(r) && local.locks().mayTell(r);
@@ -197,17 +195,17 @@ final class RequestSequencer {
         return taken;
     }
 
-    // ---- what is answered
+    // Responses.
 
     private void onAnswerable() {
         answer();
         loop.later(connection);
     }
 
-    /** Answers those at the head, as long as their answers can be decided. */
+    /** Responds to the requests at the head of the queue for as long as their results are available. */
     void answer() {
         while (connection.isOpen() && first != null && isAnswered(first)) {
-            // each call answers one, or looks at it again
+            // Each call responds to one request or rechecks it.
         }
     }
 
@@ -240,8 +238,8 @@ final class RequestSequencer {
     }
 
     /**
-     * Whether a change of the members has taken effect. Its answer waits until then: somebody who removes servers may
-     * switch them off when the answer comes.
+     * Returns whether a membership change has taken effect. Its response waits for this, because the caller may then
+     * shut down the removed servers.
      */
     private boolean isSettled(Committed committed) {
         return committed.result() instanceof Result.Failed
@@ -249,8 +247,8 @@ final class RequestSequencer {
     }
 
     /**
-     * Everything before the lock is answered and its sync is done, so this loop knows whether somebody holds it. False
-     * if nobody does, and the engine has no room for the request now.
+     * Rechecks a lock once all earlier requests and its sync are complete, when this event loop knows whether it is
+     * held. Returns false if it is free but the engine has no capacity for the request.
      */
     private boolean isLookedAtAgain(QueuedRequest head) {
         if (!(head.request() instanceof ClientRequest.LockRequest r)) {
@@ -279,7 +277,7 @@ final class RequestSequencer {
         figures.queued(--waiting);
     }
 
-    /** Whether the client has ended its session, and is still to be answered what it asked before. */
+    /** Returns whether the client has closed its session and still awaits earlier responses. */
     boolean endsSession() {
         for (QueuedRequest one = first; one != null; one = one.next) {
             if (one.request() instanceof ClientRequest.CloseSession && one.committed != null) {
@@ -289,16 +287,19 @@ final class RequestSequencer {
         return false;
     }
 
-    /** The connection is closed, so nothing is answered any more. */
+    /** Discards all requests when the connection closes. */
     void end() {
         first = null;
         last = null;
     }
 
-    /** A request that waits: for its commit, for its sync, or, if it is a local one, for the requests before it. */
+    /** A request waiting for its commit, its sync or, if it is local, the requests before it. */
     private final class QueuedRequest implements ReplyHandle, SyncHandle {
         private final int xid;
-        /** Null once it is answered: this object stays in memory until all loops have seen the transaction. */
+        /**
+         * Cleared after the response, because this object stays reachable until all event loops have seen the
+         * transaction.
+         */
         private @Nullable ClientRequest request;
 
         private final int bytes;
@@ -307,7 +308,7 @@ final class RequestSequencer {
         private @Nullable QueuedRequest next;
         private @Nullable Committed committed;
         private boolean synced;
-        /** Whether it waits for a sync that tells whether it must be submitted at all. */
+        /** Whether it is waiting for a sync that decides whether it needs to be submitted. */
         private boolean looking;
 
         QueuedRequest(int xid, ClientRequest request, int bytes, boolean valuesLookedAt) {

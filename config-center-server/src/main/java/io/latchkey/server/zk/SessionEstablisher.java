@@ -5,9 +5,9 @@ import io.latchkey.zab.runtime.ZabServer.Committed;
 import io.latchkey.zab.tree.Request;
 import io.latchkey.zab.tree.Result;
 
-/** Gets a session for a connection: a new one, or one that the client had before, on this server or on another one. */
+/** Establishes a connection's session: either a new one, or one that the client had on this or another server. */
 final class SessionEstablisher implements ReplyHandle {
-    /** Ids are random. Two servers never make the same id; one server does so only in one of 10^16 cases. */
+    /** IDs are random. Two servers never collide, and one server does so with a probability of 1 in 10^16. */
     private static final int TRIES_MAX = 3;
 
     private final ZkConnection connection;
@@ -34,7 +34,7 @@ final class SessionEstablisher implements ReplyHandle {
         }
     }
 
-    /** The session timeout: the one that the client wants, within the limits. */
+    /** Returns the requested session timeout, clamped to the limits. */
     static int timeoutMs(ConnectFrame handshake, ZkConfig config) {
         return Math.min(Math.max(handshake.timeoutMs(), config.minSessionTimeoutMs()), config.maxSessionTimeoutMs());
     }

@@ -34,9 +34,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** What one connection follows of the configuration. On its loop. */
+/** Handles the configuration subscriptions of one connection. Confined to its event loop. */
 final class SubscriptionHandler {
-    /** How much one connection may follow. */
+    /** The maximum number of subscriptions per connection. */
     static final int FEEDS_MAX = 1_000;
 
     private static final int EVENT_BYTES = 64;
@@ -87,7 +87,7 @@ final class SubscriptionHandler {
         answer(xid, ErrorCode.OK);
     }
 
-    /** Null if no keys can be there. */
+    /** Returns null if the path cannot contain keys. */
     private @Nullable ConfigSubscriber subscriber(ClientRequest.Follow r) {
         if (!r.path().startsWith(ConfigKey.ROOT + "/")) {
             return null;
@@ -120,14 +120,14 @@ final class SubscriptionHandler {
         replies.answer(xid, loop.view().tree().zxid(), err);
     }
 
-    /** The connection can be written to again. */
+    /** Called when the connection becomes writable again. */
     void onRoom() {
         if (!followers.isEmpty()) {
             List.copyOf(followers.values()).forEach(KeyFollower::onRoom);
         }
     }
 
-    /** @param byItself whether the client has ended its session, so that nobody has to wait for it */
+    /** @param byItself whether the client closed its session, so that delivery need not wait for it */
     void end(boolean byItself) {
         followers.values().forEach(follower -> follower.leave(byItself));
         followers.clear();
@@ -145,7 +145,7 @@ final class SubscriptionHandler {
         loop.server.deliveries.gone(who, byItself);
     }
 
-    // ---- for its followers
+    // Services for the subscribers.
 
     SubscriptionDispatcher hub() {
         return loop.feeds();
@@ -189,44 +189,45 @@ final class SubscriptionHandler {
     }
 
     /**
-     * A connection that follows the keys below one path. It gets their values, then each change. When it needs all
-     * values, they are read from one tree and sent part by part, as the client reads them. Loop only.
+     * A connection's subscription to the keys under one path. It receives their values and then each change. A full
+     * snapshot is read from one tree and sent in parts, at the client's pace. Confined to the event loop.
      */
     private static final class KeyFollower implements FeedReader {
-        /** Values that are sent together. */
+        /** The size of the values sent in one part. */
         private static final int PART_BYTES = 128 << 10;
 
         private static final long LATE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-        /** Nodes that are looked at in one turn of the loop. */
+        /** The number of znodes examined per event loop task. */
         private static final int PART_NODES = 2_000;
 
         private final SubscriptionHandler connection;
         private final ConfigSubscriber who;
         private final ChangeSubscription feed;
         private final SubscriptionCharge charge;
-        /** The gray releases that this client gets. */
+        /** The client's gray values. */
         private final GrayOverlay overlay;
 
         private ReadScope scope;
         private @Nullable Restart restart;
 
-        /** What was pushed last, and when it was committed, as this loop saw it. */
+        /** The last pushed zxid, and when this event loop saw it committed. */
         private long pushedZxid;
 
         private long pushedNanos;
-        /** The client waits for more before it shows what it was pushed last. */
+        /** Whether the client is waiting for more before it exposes the last push. */
         private boolean incomplete;
-        /** When it was pushed the first thing that it has not taken yet. */
+        /** The time of the oldest unacknowledged push. */
         private long owedNanos;
 
         private boolean owing;
         /**
-         * What it has can't be told by zxids until it has taken all: it gets other values than everybody, or all again.
+         * Whether zxids do not describe the client's state until it has acknowledged everything, because it is
+         * receiving gray values or a full snapshot.
          */
         private boolean anew;
 
-        /** From the last push to its receipt; 0 until that comes. */
+        /** The time from the last push to its acknowledgment, or 0 until that arrives. */
         private long tookMicros;
 
         private long skippedZxid;
@@ -241,11 +242,13 @@ final class SubscriptionHandler {
             feed = new ChangeSubscription(connection.hub(), who.namespace(), this, held);
         }
 
-        /** The client says what has become of the values. */
+        /** Handles a delivery acknowledgment. */
         void taken(ClientRequest.Taken r) {
             taken = r;
             boolean all = r.zxid() >= pushedZxid;
-            if (all && pushedZxid > 0 && tookMicros == 0) { // it says the same again when it refuses other values
+            if (all
+                    && pushedZxid > 0
+                    && tookMicros == 0) { // The client repeats the acknowledgment when its rejected values change.
                 tookMicros = Math.max(1, TimeUnit.NANOSECONDS.toMicros(System.nanoTime() - pushedNanos));
             }
             boolean late = all && owing && System.nanoTime() - owedNanos > LATE_NANOS;
@@ -260,14 +263,14 @@ final class SubscriptionHandler {
             connection.owes(who);
         }
 
-        /** Nobody has to wait for a client until it has changes that it may not see. */
+        /** Delivery does not wait for a client to acknowledge changes that it may not see. */
         @Override
         public void skip(ChangeSet changes) {
             if (incomplete) {
                 pushed(false, true, changes.tree().zxid(), new EncodedKeys().encoded());
                 return;
             }
-            boolean gray = changes.changes().isEmpty(); // others may get another value than before
+            boolean gray = changes.changes().isEmpty(); // Other clients' gray values may have changed.
             boolean followed = gray
                     || changes.changes().stream()
                             .anyMatch(change -> who.follows(change.key().key()));
@@ -277,8 +280,8 @@ final class SubscriptionHandler {
         }
 
         /**
-         * Gray releases may have changed meanwhile for others. Who has missed nothing is told so: only then he knows
-         * that his values are the newest.
+         * Gray releases may have changed for other clients. A client that missed nothing is still notified, because
+         * only then does it know that its values are current.
          */
         @Override
         public void caughtUp(long zxid) {
@@ -295,7 +298,7 @@ final class SubscriptionHandler {
             }
         }
 
-        /** Whether other data are there now than the client has. */
+        /** Returns whether the data has been replaced since the client last saw it. */
         boolean isReplaced() {
             return feed.isReplaced();
         }
@@ -311,7 +314,7 @@ final class SubscriptionHandler {
             connection.loop.followerLeft(charge);
         }
 
-        /** The client has read something. */
+        /** Called when the client's buffer has drained. */
         void onRoom() {
             if (restart != null) {
                 proceed(restart);
@@ -334,7 +337,7 @@ final class SubscriptionHandler {
             return seen.size() == own.size() ? own : seen;
         }
 
-        /** Of a key that is gone, the history tells who could read it. */
+        /** For a deleted key, the history determines who may read it. */
         private boolean mayRead(ConfigKey key, DataTree tree) {
             ZNode node = tree.node(key.path());
             ZNode known = node == null || node.data() == null ? tree.node(key.historyPath()) : node;
@@ -373,15 +376,15 @@ final class SubscriptionHandler {
 
         @Override
         public void beat(long zxid) {
-            // the connection has its own signs of life
+            // The connection has its own heartbeats.
         }
 
         @Override
         public void waiting() {
-            // a server that does not serve closes its connections
+            // A server that is not serving closes its connections.
         }
 
-        /** Who may read more than before, or less, gets everything again. */
+        /** Sends a full snapshot if the client's read scope has changed. */
         @Override
         public void checkRights(DataTree tree, AccessPolicy rights) {
             ReadScope now = connection.scope();
@@ -399,10 +402,10 @@ final class SubscriptionHandler {
 
         @Override
         public void end() {
-            // the connection is closed by its loop
+            // The event loop closes the connection.
         }
 
-        // ---- all values
+        // Full snapshots.
 
         @Override
         public void restart(DataTree tree) {
@@ -427,7 +430,7 @@ final class SubscriptionHandler {
 
         private record Place(String path, ZNode node) {}
 
-        /** The way through all keys of one tree. */
+        /** A traversal of all keys in one tree. */
         private final class Restart {
             private final DataTree tree;
             private final ConfigTree center;
@@ -485,9 +488,9 @@ final class SubscriptionHandler {
             }
         }
 
-        /** Keys with their values as followers get them, encoded once for all connections of a loop. */
+        /** Keys and values in their wire format, encoded once for all connections of an event loop. */
         private static final class EncodedKeys {
-            /** The same object each time, so that each set of changes is encoded once. */
+            /** A constant, so that each change set is encoded once. */
             static final Function<ChangeSet, byte[]> ENCODED = EncodedKeys::encode;
 
             private static final int START_BYTES = 256;
@@ -510,7 +513,7 @@ final class SubscriptionHandler {
                         change.value());
             }
 
-            /** @param value null if the key is gone */
+            /** @param value null if the key was deleted */
             void add(String key, int version, long zxid, byte @Nullable [] value) {
                 count++;
                 out.string(key);
@@ -523,7 +526,7 @@ final class SubscriptionHandler {
                 return bytes.readableBytes();
             }
 
-            /** Their number, then each. */
+            /** Returns the count followed by the entries. */
             byte[] encoded() {
                 byte[] all = new byte[Integer.BYTES + bytes.readableBytes()];
                 ByteBuf whole = Unpooled.wrappedBuffer(all).clear();

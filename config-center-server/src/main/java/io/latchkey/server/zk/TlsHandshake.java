@@ -14,8 +14,8 @@ import javax.security.auth.x500.X500Principal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The TLS handshake with a client whose connection has been counted already. Vert.x would report a connection only
- * after the handshake, so clients that connect and then say nothing would not be counted. Loop only.
+ * Performs the TLS handshake on a connection that has already been counted. Vert.x reports a connection only after the
+ * handshake, so silent clients would otherwise escape the limits. Confined to the event loop.
  */
 final class TlsHandshake {
     private static final byte[] NO_HTTP = """
@@ -29,11 +29,11 @@ final class TlsHandshake {
     private TlsHandshake() {}
 
     /**
-     * Begins the handshake. The consumers are called on the loop.
+     * Starts the handshake. The callbacks run on the event loop.
      *
-     * @param timeoutMs after which the handshake fails
-     * @param done gets the client's certificate; null if the client has shown none
-     * @param failed gets the reason; then the connection is closed
+     * @param timeoutMs the handshake timeout
+     * @param done receives the client certificate, or null if there is none
+     * @param failed receives the cause, after which the connection is closed
      */
     static void begin(
             ChannelHandlerContext ctx,
@@ -59,7 +59,7 @@ final class TlsHandshake {
         });
     }
 
-    /** Null if the client has shown no certificate. */
+    /** Returns null if the client presented no certificate. */
     private static @Nullable ClientCertificate certificate(ServerTls tls, SSLSession session) {
         X509Certificate shown = ServerTls.shown(session);
         return shown == null

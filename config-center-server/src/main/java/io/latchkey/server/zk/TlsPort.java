@@ -4,12 +4,12 @@ import io.latchkey.server.security.tls.ServerTls;
 import java.io.IOException;
 
 /**
- * A second port, for clients that speak TLS.
+ * The additional client port for TLS.
  *
- * @param port 0 for any free one
+ * @param port the port, or 0 for any free port
  */
 public record TlsPort(String address, int port, ServerTls tls) {
-    /** The server can't listen at this port. */
+    /** Thrown when the server cannot listen on this port. */
     public static final class Closed extends IOException {
         private static final long serialVersionUID = 1;
 

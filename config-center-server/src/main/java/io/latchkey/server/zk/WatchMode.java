@@ -1,11 +1,11 @@
 package io.latchkey.server.zk;
 
-/** How long a watch lasts, and whether it covers children. One connection may have several of them for one path. */
+/** The lifetime and scope of a watch. One connection may have several modes on the same path. */
 enum WatchMode {
     /** Fires once. */
     ONE_SHOT(1),
     PERSISTENT(2),
-    /** Persistent, and also covers everything below. It tells changes of nodes, not of child lists. */
+    /** Persistent, and also covers all descendants. Reports changes to znodes but not to child lists. */
     RECURSIVE(4);
 
     final int bit;

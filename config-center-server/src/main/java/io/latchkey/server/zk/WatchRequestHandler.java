@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Sets watches, removes them, and takes over those of an earlier connection. */
+/** Adds and removes watches, and restores those of an earlier connection. */
 final class WatchRequestHandler {
-    /** Not even the nodes that every tree begins with. */
+    /** Precedes even the znodes of an initial tree. */
     private static final long NOTHING_SEEN = -1;
 
     private final RequestProcessor processor;
@@ -33,7 +33,7 @@ final class WatchRequestHandler {
         }
         watches.addLasting(r.path(), processor, r.mode());
         long zxid = view.tree().zxid();
-        // an error code, which clients read even if there is no error
+        // An error code, which clients read even on success.
         replies.answer(zxid, out -> out.count(xid, zxid, 0));
     }
 
@@ -47,7 +47,7 @@ final class WatchRequestHandler {
         answer(xid, known ? ErrorCode.OK : ErrorCode.NO_WATCHER);
     }
 
-    /** Tells at once what the client has missed, and sets the other watches again. */
+    /** Fires the watches whose events the client missed, and re-registers the others. */
     void setWatches(int xid, ClientRequest.SetWatches r) {
         long count = (long) r.data().size() + r.exist().size() + r.child().size();
         long pathLengths = Stream.of(r.data(), r.exist(), r.child(), r.persistent(), r.persistent(), r.recursive())
@@ -60,7 +60,7 @@ final class WatchRequestHandler {
             processor.closeAfterReplies("the watches exceed the limit of the connection or the server");
             return;
         }
-        // who has seen other data than these may have missed anything
+        // A client that saw different data may have missed anything.
         long seenZxid = RestoreMarker.endsSession(view.tree(), r.relativeZxid()) ? NOTHING_SEEN : r.relativeZxid();
         for (String path : r.data()) {
             setNodeWatch(path, seenZxid);

@@ -2,7 +2,7 @@ package io.latchkey.server.zk;
 
 import org.jspecify.annotations.Nullable;
 
-/** Which watches of a path a client means when it asks about them or removes them. */
+/** The watches on a path that a check or remove request refers to. */
 enum WatchSelection {
     CHILDREN,
     DATA,
@@ -10,7 +10,7 @@ enum WatchSelection {
     PERSISTENT,
     RECURSIVE;
 
-    /** Null if the protocol has no such type. */
+    /** Returns null for an unknown type. */
     static @Nullable WatchSelection of(int type) {
         return type >= 1 && type <= values().length ? values()[type - 1] : null;
     }

@@ -26,13 +26,13 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The watches of one loop's connections. Node watches (left by exists and getData) and child watches are kept apart; a
- * persistent watch is one of each, a recursive one is a node watch.
+ * The watches of one event loop's connections. Data watches (from exists and getData) and child watches are stored
+ * separately. A persistent watch is one of each, and a recursive watch is a data watch.
  *
- * <p>Belongs to its loop, except for the figures, which any thread may read.
+ * <p>Confined to its event loop, except for the statistics, which any thread may read.
  */
 final class WatchTable {
-    /** No node has a longer path, so a longer one could only waste memory. */
+    /** No znode has a longer path, so such a watch could only waste memory. */
     static final int PATH_LENGTH_MAX = 2 * ZPath.LENGTH_MAX;
 
     /** The map entries of one watch, without its path. Measured: 230 bytes. */
@@ -51,7 +51,7 @@ final class WatchTable {
     private final WatchIndex nodes = new WatchIndex();
     private final WatchIndex children = new WatchIndex();
 
-    /** How many watchers were told of an event at once. */
+    /** The number of watchers notified per event. */
     private final Map<EventType, MinAvgMaxRecorder> told = Map.of(
             EventType.CREATED, new MinAvgMaxRecorder(),
             EventType.DELETED, new MinAvgMaxRecorder(),
@@ -63,7 +63,7 @@ final class WatchTable {
     private final AtomicInteger paths = new AtomicInteger();
     private final AtomicInteger watchers = new AtomicInteger();
 
-    /** @param watchesMaxEach for one watcher */
+    /** @param watchesMaxEach the limit per watcher */
     WatchTable(int watchesMax, int watchesMaxEach, MemoryAccount account) {
         this.account = account;
         this.charge = new BufferCharge(account);
@@ -71,7 +71,7 @@ final class WatchTable {
         this.watchesMaxEach = watchesMaxEach;
     }
 
-    /** Whether {@code watcher} may set {@code count} more watches, whose paths have this total length. */
+    /** Returns whether {@code watcher} may set {@code count} more watches, whose paths have this total length. */
     boolean hasRoom(WatchingConnection watcher, long count, long pathLengths) {
         long own = nodes.sizeOf(watcher) + children.sizeOf(watcher) + count;
         if (nodes.size + children.size + count > watchesMax || own > watchesMaxEach) {
@@ -90,7 +90,7 @@ final class WatchTable {
         return count * WATCH_BYTES + 2 * pathLengths;
     }
 
-    /** Why {@code watcher} may not set a watch at {@code path}; null if it may. */
+    /** Returns the error for setting a watch at {@code path}, or null if it is allowed. */
     @Nullable
     ErrorCode problem(String path, WatchingConnection watcher) {
         if (path.length() > PATH_LENGTH_MAX) {
@@ -113,7 +113,7 @@ final class WatchTable {
         publish();
     }
 
-    /** @param mode not ONE_SHOT */
+    /** @param mode any mode except ONE_SHOT */
     void addLasting(String path, WatchingConnection watcher, WatchMode mode) {
         nodes.add(path, watcher, mode);
         if (mode == WatchMode.PERSISTENT) {
@@ -132,7 +132,7 @@ final class WatchTable {
         };
     }
 
-    /** Removes watches. False if there were none. */
+    /** Removes watches. Returns false if there were none. */
     boolean remove(String path, WatchingConnection watcher, WatchSelection selection) {
         boolean removed = switch (selection) {
             case CHILDREN -> children.remove(path, watcher, WatchMode.ONE_SHOT);
@@ -156,7 +156,7 @@ final class WatchTable {
         publish();
     }
 
-    /** Tells the watchers what the transaction has changed. {@code before} is the tree before the transaction. */
+    /** Notifies the watchers of the transaction's changes. {@code before} is the tree before the transaction. */
     void fire(Committed committed, DataTree before) {
         if (isEmpty()) {
             return;
@@ -180,8 +180,10 @@ final class WatchTable {
                         c.node().acl());
                 fireChildren(c.path(), committed, before);
             } else if (change instanceof Change.Deleted c
-                    && !HiddenDefaultNodes.isUnused(c.was())) { // otherwise another node replaces it
-                // only one event, even for a client that watches both the node and its children
+                    && !HiddenDefaultNodes.isUnused(
+                            c
+                                    .was())) { // Skip an unused default znode, which is being replaced. Send only one
+                                               // event, even to a client that watches both the znode and its children.
                 Set<WatchingConnection> found = new LinkedHashSet<>(node(c.path(), EventType.DELETED));
                 children.trigger(c.path(), found, watcher -> watcher.mayKnow(EventType.DELETED, c.path()));
                 tell(
@@ -214,7 +216,7 @@ final class WatchTable {
         children.trigger(parent, found, watcher -> watcher.mayKnow(EventType.CHILDREN, path));
         ZNode node = committed.tree().node(parent);
         if (node == null) {
-            node = before.node(parent); // the parent is deleted later in the same transaction
+            node = before.node(parent); // The parent is deleted later in the same transaction.
         }
         tell(found, EventType.CHILDREN, parent, committed.zxid(), node == null ? null : node.acl());
     }
@@ -238,7 +240,7 @@ final class WatchTable {
         watchers.lazySet(nodes.byWatcher.size());
     }
 
-    /** Any thread. */
+    /** Thread-safe. */
     ServerReport.Watches figures() {
         return new ServerReport.Watches(total.get(), ofNodes.get(), paths.get(), watchers.get(), told());
     }
@@ -257,14 +259,14 @@ final class WatchTable {
         told.values().forEach(MinAvgMaxRecorder::reset);
     }
 
-    /** Who watches which nodes. */
+    /** Lists the watches. */
     WatchList list() {
         return nodes.list();
     }
 
-    /** Who watches which path, for one kind of watches (of nodes, or of child lists). Belongs to one loop. */
+    /** An index of one kind of watch, data or child, by path and watcher. Confined to one event loop. */
     private static final class WatchIndex {
-        /** By path, then by watcher: the bits of the {@link WatchMode}s that the watcher has there. */
+        /** The {@link WatchMode} bits, by path and then by watcher. */
         private final Map<String, Map<WatchingConnection, Integer>> byPath = new HashMap<>();
 
         private final Map<WatchingConnection, Set<String>> byWatcher = new HashMap<>();
@@ -294,7 +296,7 @@ final class WatchTable {
             watchers.put(watcher, bits | mode.bit);
         }
 
-        /** Very many clients watch one path each: a set that can't grow takes an eighth of the memory. */
+        /** Very many clients watch a single path, and an immutable set takes an eighth of the memory. */
         private static Set<String> joined(Set<String> paths, Set<String> one) {
             Set<String> more = paths instanceof HashSet ? paths : new HashSet<>(paths);
             more.addAll(one);
@@ -310,7 +312,7 @@ final class WatchTable {
 
         /**
          * @param mode null for all
-         * @return whether there was one
+         * @return whether a watch was removed
          */
         boolean remove(String path, WatchingConnection watcher, @Nullable WatchMode mode) {
             if (!has(path, watcher, mode)) {
@@ -349,7 +351,7 @@ final class WatchTable {
             size -= paths.size();
         }
 
-        /** The watches as a list, as long as it may be. */
+        /** Lists the watches, up to the maximum length. */
         WatchList list() {
             List<WatchList.Watching> watching = new ArrayList<>();
             int room = WatchList.LISTED_MAX;
@@ -364,9 +366,10 @@ final class WatchTable {
         }
 
         /**
-         * Adds to {@code found} all who watch this path, or a path above it recursively. This uses up one-shot watches.
+         * Adds to {@code found} the watchers of this path and the recursive watchers of its ancestors, consuming
+         * one-shot watches.
          *
-         * @param who of them may know of it
+         * @param who tests whether a watcher may see the event
          */
         void trigger(String path, Set<WatchingConnection> found, Predicate<WatchingConnection> who) {
             triggerAt(path, found, who);

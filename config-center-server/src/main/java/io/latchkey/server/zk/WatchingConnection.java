@@ -4,20 +4,21 @@ import io.latchkey.zab.tree.Acl;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A connection that watches nodes. */
+/** A connection that watches znodes. */
 interface WatchingConnection {
     long sessionId();
 
     /**
-     * Whether its roles allow it to know of this. If not, its watch stays and tells of the next event that they allow.
+     * Returns whether the connection's roles allow it to see the event. If not, its watch stays registered for the next
+     * permitted event.
      *
-     * @param path of the node that was changed, made or deleted; for a change of a list of children, of the child
+     * @param path the changed, created or deleted znode; for a child event, the child
      */
     boolean mayKnow(EventType type, String path);
 
     /**
-     * @param acl of the changed node, which tells whether this watcher may know of it; null if unknown, because one
-     *            transaction has made and deleted the node
+     * @param acl the changed znode's ACL, which determines whether this watcher may see the event; null if one
+     *     transaction both created and deleted the znode
      */
     void onEvent(EventType type, String path, long zxid, @Nullable List<Acl> acl);
 }

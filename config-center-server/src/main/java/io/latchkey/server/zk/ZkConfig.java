@@ -7,21 +7,20 @@ import org.jspecify.annotations.Nullable;
 /**
  * The configuration of the client port.
  *
- * @param address to listen on
- * @param port to listen on; 0 for any free one, null for none without TLS
- * @param serverId 1 to 254: the top byte of the ids of sessions that start here, so that two servers never make the
- *                 same id
- * @param tickMs unit of the session timeouts
- * @param minSessionTimeoutMs what a client wishes is raised to this
- * @param maxSessionTimeoutMs what a client wishes is lowered to this
- * @param maxClientCnxns connections from one address; 0 for no limit
- * @param frameBytesMax longest request; a longer one closes its connection
- * @param superDigest {@code user:base64(sha1(user:password))} of the super user, to whom no ACL applies; null for
- *                    nobody
- * @param fourLetterWords those that are answered; {@code *} for all
- * @param loops event loops that share the port, at least 1
- * @param rules rules that operators may change
- * @param settings more lines for {@code conf}, such as dataDir
+ * @param address the bind address
+ * @param port the plaintext port; 0 for any free port, or null for none
+ * @param serverId 1 to 254; the top byte of the session IDs created here, so that two servers never generate the same
+ *     one
+ * @param tickMs the unit of session timeouts
+ * @param minSessionTimeoutMs the lower bound for requested timeouts
+ * @param maxSessionTimeoutMs the upper bound for requested timeouts
+ * @param maxClientCnxns the maximum number of connections per address, or 0 for no limit
+ * @param frameBytesMax the maximum request size; a larger request closes its connection
+ * @param superDigest {@code user:base64(sha1(user:password))} of the super user, who bypasses ACLs, or null
+ * @param fourLetterWords the allowed words, or {@code *} for all
+ * @param loops the number of event loops that share the port, at least 1
+ * @param rules the operator-configurable rules
+ * @param settings additional lines for {@code conf}, such as dataDir
  */
 public record ZkConfig(
         String address,
@@ -58,7 +57,7 @@ public record ZkConfig(
         settings = Map.copyOf(settings);
     }
 
-    /** With the usual rules. */
+    /** Uses the default rules. */
     public ZkConfig(
             String address,
             @Nullable Integer port,
@@ -108,7 +107,9 @@ public record ZkConfig(
                 settings);
     }
 
-    /** ZooKeeper's defaults: ticks of 2 s, timeouts of 2 to 20 ticks, 60 connections from an address, {@code srvr}. */
+    /**
+     * Returns ZooKeeper's defaults: 2 s ticks, timeouts of 2 to 20 ticks, 60 connections per address, and {@code srvr}.
+     */
     public static ZkConfig of(String address, int port, int serverId) {
         return new ZkConfig(
                 address,
@@ -126,7 +127,7 @@ public record ZkConfig(
                 Map.of());
     }
 
-    /** Leaves out the super user's digest: it must not reach a log, since a password can be guessed from it. */
+    /** Omits the super user's digest, which must not be logged because the password can be brute-forced from it. */
     @Override
     public String toString() {
         return "clients at " + address + ", port " + port;

@@ -23,17 +23,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One client's connection: its bytes, the handshake, and its end. If a client sends requests faster than they are
- * answered, or doesn't read its answers, the server stops reading from it for a while.
+ * One client connection: its framing, handshake and shutdown. The server pauses reading from a client that sends
+ * requests faster than they are served or does not read its responses.
  *
- * <p>Belongs to its loop.
+ * <p>Confined to its event loop.
  */
 final class ZkConnection extends ChannelInboundHandlerAdapter {
     private static final Logger log = LoggerFactory.getLogger(ZkConnection.class);
 
     private enum State {
         NEW,
-        /** The client has sent a four-letter word, and other threads are asked for the answer. */
+        /** The client has sent a four-letter word, whose response is being computed on other threads. */
         ASKING,
         OPENING,
         OPEN,
@@ -60,7 +60,7 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
     final RequestProcessor processor;
 
     private State state = State.NEW;
-    private boolean hasAsked; // for a session
+    private boolean hasAsked; // Whether the client has requested a session.
     private boolean turnDue;
     private boolean touched;
     private long deadlineTicks;
@@ -69,14 +69,14 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
     /** Whether memory is reserved for the large request that is being received. */
     private boolean receiving;
 
-    /** Whether {@link LoopMemory#tryAdmit} has admitted a request that is not answered yet. */
+    /** Whether {@link LoopMemory#tryAdmit} has admitted a request that is still outstanding. */
     private boolean hasLargeRequests;
 
     private long reads;
     private long lastProgress;
     private int stalledMs;
 
-    /** @param certificate of the client; null if it has shown none */
+    /** @param certificate the client certificate, or null */
     ZkConnection(ZkLoop loop, Channel channel, String address, int port, @Nullable ClientCertificate certificate) {
         this.loop = loop;
         this.channel = channel;
@@ -92,17 +92,17 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
         return loop == other;
     }
 
-    /** Whether the connection has a session and can be written to. */
+    /** Returns whether the connection has a session and is writable. */
     boolean isOpen() {
         return state == State.OPEN;
     }
 
-    /** As ZooKeeper writes it. */
+    /** Returns the address in ZooKeeper's format. */
     private String addressAndPort() {
         return "/" + address + ":" + port;
     }
 
-    /** The deadline for opening or closing this connection, in the loop's ticks. */
+    /** Returns the deadline for opening or closing this connection, in the event loop's ticks. */
     long deadlineTicks() {
         return deadlineTicks;
     }
@@ -111,12 +111,12 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
         deadlineTicks = ticks;
     }
 
-    /** Any thread. */
+    /** Thread-safe. */
     ClientConnection snapshot() {
         return figures.snapshot(addressAndPort(), ClientAuthenticator.nameOf(processor.caller()));
     }
 
-    /** Any thread. */
+    /** Thread-safe. */
     ClientStats figures() {
         return figures.figures(addressAndPort().substring(1), channel.config().isAutoRead());
     }
@@ -125,14 +125,14 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
         figures.reset();
     }
 
-    /** Traces a request, if that is switched on. */
+    /** Traces a request if tracing is enabled. */
     void trace(long kind, int xid, int type) {
         if (loop.server.trace.traces(kind)) {
             loop.server.trace.trace(addressAndPort(), "request " + xid + " " + OpCode.shortName(type));
         }
     }
 
-    // ---- what comes in
+    // Input.
 
     @Override
     public void channelRead(ChannelHandlerContext c, Object message) {
@@ -154,12 +154,12 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
         c.fireChannelReadComplete();
     }
 
-    /** Handles the bytes that have come, as far as it may. To be called whenever an obstacle to that is gone. */
+    /** Processes as much buffered input as currently allowed. Call whenever a condition that blocked it has cleared. */
     void work() {
         try {
             processor.order.answer();
             while (mayWork() && takeOne()) {
-                // each call takes one frame
+                // Each call handles one frame.
             }
             frames.settle();
         } catch (MalformedRequestException e) {
@@ -236,14 +236,14 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
                 "Closing the connection of " + addressAndPort() + ": " + why + ", and it holds memory for "
                         + account.purpose());
         close(why);
-        abandon(); // it may have been closing already, waiting for its last response to be read
+        abandon(); // It may already have been closing, waiting for its last response to be read.
     }
 
     private boolean mayWork() {
         return (state == State.NEW || (state == State.OPEN && processor.order.mayTake())) && replies.isWritable();
     }
 
-    /** Handles one frame. False if no whole frame is there. */
+    /** Handles one frame. Returns false if no complete frame is available. */
     private boolean takeOne() {
         JuteReader reader = loop.reader;
         if (state == State.NEW) {
@@ -272,7 +272,7 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
         return true;
     }
 
-    /** The client has shown that it is alive. The leader is told at the end of the loop's tick. */
+    /** Records a heartbeat, which is reported to the leader at the end of the event loop's tick. */
     void touch() {
         if (!touched) {
             touched = true;
@@ -306,7 +306,7 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    // ---- sessions
+    // Sessions.
 
     private void handshake(ConnectFrame h) {
         if (!loop.view().state().serving()
@@ -370,8 +370,8 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
     }
 
     /**
-     * The client has seen changes that this server does not have: not yet, or not any more. This server can't tell
-     * which before it has all that is committed, so it asks the leader first.
+     * Handles a client that has seen changes this server lacks. The server may be lagging or may have lost them, and
+     * syncs with the leader to find out which.
      */
     private void clientIsAhead(ConnectFrame h) {
         String why = "Refusing session request for client " + addressAndPort() + " as it has seen zxid 0x"
@@ -392,7 +392,7 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
         });
     }
 
-    /** This server now has everything that was committed on any server before the client connected. */
+    /** Called once this server has everything that was committed before the client connected. */
     private void caughtUp(ConnectFrame h, String why) {
         if (h.lastZxidSeen() <= loop.view().tree().zxid()) {
             handshake(h);
@@ -416,17 +416,17 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
         closeAfterReplies("the client prefers a connection to the leader");
     }
 
-    /** There is a leader again. {@link ZkLoop#waitForLeader} has let this connection wait for it. */
+    /** Called when a leader is available again, after {@link ZkLoop#waitForLeader}. */
     void leaderFound(ConnectFrame h) {
         if (state == State.OPENING) {
             handshake(h);
         }
     }
 
-    /** The session belongs to this connection from now on. */
+    /** Binds the session to this connection. */
     void opened(Session session, ConnectFrame h) {
         if (state != State.OPENING) {
-            return; // the client is gone: the session waits for it, or times out
+            return; // The client has disconnected. The session waits for it or times out.
         }
         state = State.OPEN;
         processor.begin(session, h.extension());
@@ -437,7 +437,7 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
         loop.later(this);
     }
 
-    /** The client has no such session. */
+    /** Rejects a client whose session does not exist. */
     void refused(ConnectFrame h) {
         if (state == State.OPENING) {
             h.refuse(replies.writer());
@@ -446,9 +446,9 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    // ---- the end
+    // Flushing and closing.
 
-    /** Ends a turn of the loop in which something was written, or in which the connection can go on. */
+    /** Ends an event loop turn in which the connection wrote something or became able to continue. */
     void endTurn() {
         work();
         replies.flush();
@@ -488,7 +488,7 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** Opening took too long, or the client did not take its last reply in time. */
+    /** Closes a connection that took too long to open or to read its last response. */
     void abandon() {
         if (state == State.CLOSING) {
             channel.close().addListener(ChannelFutureListener.FIRE_EXCEPTION_ON_FAILURE);
@@ -552,12 +552,14 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
     }
 
     /**
-     * Cuts a connection's bytes into frames, each with its length before it. It holds the bytes that were not taken
-     * yet. These are at most one frame and the bytes of one read, since the connection is not read while frames are
-     * left.
+     * Splits a connection's bytes into length-prefixed frames. It buffers at most one frame plus the bytes of one read,
+     * because the connection is not read while frames remain.
      */
     static final class FrameParser {
-        /** What requests by HTTP begin with, read as a length: GET, POST, PUT, HEAD, DELETE, PATCH, OPTIONS, PRI. */
+        /**
+         * The first four bytes of HTTP requests, read as a length: GET, POST, PUT, HEAD, DELETE, PATCH, OPTIONS and
+         * PRI.
+         */
         private static final Set<Integer> HTTP =
                 Set.of(0x47455420, 0x504F5354, 0x50555420, 0x48454144, 0x44454C45, 0x50415443, 0x4F505449, 0x50524920);
 
@@ -566,9 +568,7 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
         private final ByteBufAllocator allocator;
         private final int frameBytesMax;
         private @Nullable ByteBuf held;
-        /**
-         * Whether {@link #held} is a buffer of our own that can grow, and not a buffer that the socket was read into.
-         */
+        /** Whether {@link #held} is a growable buffer owned by this parser, rather than the socket's read buffer. */
         private boolean own;
 
         FrameParser(ByteBufAllocator allocator, int frameBytesMax) {
@@ -576,7 +576,7 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
             this.frameBytesMax = frameBytesMax;
         }
 
-        /** Adds bytes. The buffer belongs to this parser from now on. */
+        /** Appends bytes, taking ownership of the buffer. */
         void add(ByteBuf in) {
             if (held == null) {
                 held = in;
@@ -592,15 +592,13 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
             in.release();
         }
 
-        /**
-         * The first four bytes, without taking them. The caller must know from {@link #waiting} that they are there.
-         */
+        /** Returns the first four bytes without consuming them. The caller must check {@link #waiting} first. */
         int peek() {
             ByteBuf in = held;
             return in == null ? 0 : in.getInt(in.readerIndex());
         }
 
-        /** The eight bytes behind the first four. */
+        /** Returns the eight bytes after the first four. */
         long peekArgument() {
             ByteBuf in = held;
             return in == null ? 0 : in.getLong(in.readerIndex() + Integer.BYTES);
@@ -622,10 +620,10 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
         }
 
         /**
-         * Points {@code reader} at the next frame, which stays valid until the next call of any method.
+         * Points {@code reader} at the next frame, which stays valid until the next call to this parser.
          *
-         * @return false if no whole frame is there
-         * @throws MalformedRequestException for a length that no frame has; nothing has been allocated for it
+         * @return false if no complete frame is available
+         * @throws MalformedRequestException if the length is invalid, which is checked before allocating
          */
         boolean next(JuteReader reader) {
             ByteBuf in = held;
@@ -644,7 +642,10 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
             return true;
         }
 
-        /** In words by which people find what ZooKeeper says, unless somebody has taken this port for another. */
+        /**
+         * Describes an invalid length in ZooKeeper's searchable wording, unless the client has mistaken this port for
+         * another.
+         */
         private String refusal(int length) {
             if (HTTP.contains(length)) {
                 return "The client sent an HTTP request to the client port; use http.port";
@@ -656,15 +657,13 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
                     + " uses another protocol";
         }
 
-        /**
-         * To be called when no more frames are taken for now. Copies what is left, so that it needs no more memory than
-         * necessary.
-         */
+        /** Compacts the remaining bytes to minimize memory. Call after the last available frame has been consumed. */
         void settle() {
             if (held != null && !held.isReadable()) {
                 release();
             } else if (held != null) {
-                own &= held.readerIndex() == 0 || held.readableBytes() > held.capacity() / 4; // or it is mostly empty
+                own &= held.readerIndex() == 0
+                        || held.readableBytes() > held.capacity() / 4; // Otherwise the buffer is mostly empty.
                 keepOwn();
             }
         }

@@ -1,13 +1,13 @@
 package io.latchkey.server.zk;
 
 /**
- * Rules that operators of ZooKeeper may change.
+ * The ZooKeeper behavior flags that operators may change.
  *
- * @param timesToLive whether nodes with a time to live can be made ({@code extendedTypesEnabled})
- * @param skipAcl whether no ACL applies to anybody ({@code skipACL})
- * @param reconfig whether clients may change the members of the ensemble ({@code reconfigEnabled})
- * @param readOnly whether clients that allow it may read while the server has no leader ({@code readonlymode.enabled})
- * @param newPerSecondMax connections that may come in a second, on average; 0 for no limit
+ * @param timesToLive whether TTL znodes can be created ({@code extendedTypesEnabled})
+ * @param skipAcl whether ACLs are ignored ({@code skipACL})
+ * @param reconfig whether clients may change the cluster membership ({@code reconfigEnabled})
+ * @param readOnly whether consenting clients may read while the server has no leader ({@code readonlymode.enabled})
+ * @param newPerSecondMax the average number of new connections allowed per second, or 0 for no limit
  */
 public record ZkFeatureFlags(
         boolean timesToLive, boolean skipAcl, boolean reconfig, boolean readOnly, int newPerSecondMax) {

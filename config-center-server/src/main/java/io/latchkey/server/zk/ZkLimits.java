@@ -1,17 +1,18 @@
 package io.latchkey.server.zk;
 
 /**
- * The limits of the client port of one server.
+ * The limits of one server's client port.
  *
- * @param queuedRequestsMax requests of one connection that wait for an answer; beyond, the connection is not read
- * @param queuedBytesMax bytes of such requests of one connection; beyond, the connection is not read
- * @param unsentBytesMax bytes of events that wait for one client to read; beyond, its connection is closed
- * @param watchesPerConnectionMax beyond, requests that leave a watch fail with -127
- * @param watchesPerLoopMax the same for all connections of one event loop
- * @param authIdsMax ids that one connection may add; beyond, authentication fails
- * @param halfOpenMax connections that have not asked for a session; beyond, new ones are closed at once
- * @param handshakeTimeoutMs for a new connection to ask for a session, and for a closing one to take its last reply
- * @param clientsMax connections at a time, of all clients
+ * @param queuedRequestsMax the outstanding requests per connection, above which reading pauses
+ * @param queuedBytesMax the size of those requests, above which reading pauses
+ * @param unsentBytesMax the size of unsent events per client, above which its connection is closed
+ * @param watchesPerConnectionMax the watches per connection, above which requests that set a watch fail with -127
+ * @param watchesPerLoopMax the same limit for all connections of one event loop
+ * @param authIdsMax the IDs per connection, above which authentication fails
+ * @param halfOpenMax the connections that have not requested a session, above which new ones are closed immediately
+ * @param handshakeTimeoutMs the time for a new connection to request a session, and for a closing one to read its last
+ *     response
+ * @param clientsMax the total number of concurrent connections
  */
 public record ZkLimits(
         int queuedRequestsMax,
@@ -26,7 +27,7 @@ public record ZkLimits(
     public static final ZkLimits DEFAULT =
             new ZkLimits(1_000, 4L << 20, 16L << 20, 200_000, 2_000_000, 64, 10_000, 10_000);
 
-    /** For any number of clients. */
+    /** Creates limits without a maximum number of clients. */
     public ZkLimits(
             int queuedRequestsMax,
             long queuedBytesMax,

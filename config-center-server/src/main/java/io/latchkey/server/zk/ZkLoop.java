@@ -53,8 +53,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One event loop of the client port: its connections, their watches and its view of the tree. It shares only the port
- * with the other loops. All methods are called on the loop.
+ * One event loop of the client port, with its connections, their watches and its view of the tree. It shares only the
+ * port with the other loops. All methods are called on the event loop.
  */
 final class ZkLoop extends VerticleBase implements LoopObserver {
     static final int BACKLOG = 4_096;
@@ -71,7 +71,7 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
     final NotedReads notedReads;
     private @Nullable SubscriptionDispatcher feeds;
     final PacketCounters traffic = new PacketCounters();
-    /** One frame is read or written after the other, so these serve all connections. */
+    /** Shared by all connections, because frames are read and written one at a time. */
     final JuteReader reader = new JuteReader();
 
     final JuteWriter writer = new JuteWriter(Unpooled.EMPTY_BUFFER);
@@ -79,19 +79,19 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
     private final int sweepMs;
 
     private int clients;
-    /** Connections that are opening or closing, and must finish that before their deadlines. */
+    /** The connections that must finish opening or closing before their deadlines. */
     private final Set<ZkConnection> openingOrClosing = new LinkedHashSet<>();
 
     private final LongObjectMap<ZkConnection> bySession = new LongObjectHashMap<>();
     private final Set<ZkConnection> written = new LinkedHashSet<>();
     private final Deque<ZkConnection> waitingForRoom = new ArrayDeque<>();
-    /** Connections whose change of the members is committed, but has not taken full effect. */
+    /** The connections whose membership change is committed but has not fully taken effect. */
     private final Set<ZkConnection> waitingForMembers = new LinkedHashSet<>();
 
-    /** Clients that came while there was no leader, and would rather be at the next one. */
+    /** The clients that connected while there was no leader and prefer the next one. */
     private final Map<ZkConnection, ConnectFrame> waitingForLeader = new LinkedHashMap<>();
 
-    /** Connections that only read until there is a leader. */
+    /** The connections that are read-only until there is a leader. */
     private final Set<ZkConnection> readOnly = new LinkedHashSet<>();
 
     private final List<ZkConnection> ended = new ArrayList<>();
@@ -119,7 +119,7 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
         LocalTreeView v = LocalTreeView.attach(context, server.engine);
         view = v;
         feeds = new SubscriptionDispatcher(
-                vertx, server.changes, v, new SubscriptionDispatcher.Host() {}); // see turnEnded
+                vertx, server.changes, v, new SubscriptionDispatcher.Host() {}); // See turnEnded().
         v.addObserver(this);
         v.setEager(false);
         vertx.setPeriodic(sweepMs, id -> sweep());
@@ -148,7 +148,9 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
         return v;
     }
 
-    /** Users and roles, according to this loop's tree. Each read asks, and most see the same tree as the one before. */
+    /**
+     * Returns the access policy in this event loop's tree. Every read calls this, usually for the same tree as before.
+     */
     AccessPolicy rights() {
         DataTree tree = view().tree();
         if (tree != rightsTree) {
@@ -158,17 +160,17 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
         return rights;
     }
 
-    /** Those who follow the configuration. */
+    /** Returns the configuration subscriptions. */
     SubscriptionDispatcher feeds() {
         return Objects.requireNonNull(feeds, "the loop has not been started");
     }
 
-    /** What the server tells of itself, as this loop sees it. */
+    /** Returns the server's report as seen from this event loop. */
     ServerReport report() {
         return server.report(view());
     }
 
-    /** Any thread may ask; the answer is computed on the loop. */
+    /** Computes a result on the event loop. Thread-safe. */
     <T> Future<T> ask(Supplier<T> question) {
         Promise<T> answer = Promise.promise();
         context.runOnContext(
@@ -176,7 +178,7 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
         return answer.future();
     }
 
-    /** Does what may take long on another thread; the future completes on the loop. */
+    /** Runs slow work on a worker thread. The future completes on the event loop. */
     <T extends @Nullable Object> Future<T> away(Callable<T> work) {
         return context.executeBlocking(work, false);
     }
@@ -194,7 +196,7 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
         return server.connections.stream().filter(c -> c.isOf(this)).toList();
     }
 
-    // ---- connections come and go
+    // Connection lifecycle.
 
     private void connected(NetSocket socket) {
         String address = admitted(socket, MemoryBudget.CLIENT_BYTES);
@@ -216,7 +218,9 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
                 failure -> {
                     server.admission.settled();
                     server.admission.gone(address);
-                    if (!(failure instanceof ClosedChannelException)) { // the client has left
+                    if (!(failure
+                            instanceof
+                            ClosedChannelException)) { // A closed channel only means that the client disconnected.
                         refuses(
                                 "tls",
                                 "TLS handshake with the client at " + address + " failed: "
@@ -234,7 +238,7 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
         return ((NetSocketInternal) socket).channelHandlerContext();
     }
 
-    /** Counts the connection, and returns the client's address; null if the client was turned away. */
+    /** Counts the connection and returns the client's address, or null if the connection was rejected. */
     private @Nullable String admitted(NetSocket socket, int bytes) {
         String address = socket.remoteAddress().hostAddress();
         String refusal = address == null ? "a client without an address" : server.admission.admit(address);
@@ -265,18 +269,18 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
         view().setHasClients(true);
         server.connections.add(connection);
         setDeadline(connection);
-        // in the place of Vert.x's own handler: requests are read directly from the bytes, without a buffer object for
-        // each, and an idle client costs a kilobyte less
+        // Replace Vert.x's handler, so that requests are decoded without a buffer object each and an idle client costs
+        // 1 KB less.
         ctx.pipeline().replace(ctx.name(), "client-protocol", connection);
     }
 
-    /** Logs, now and then, who is turned away and why. */
+    /** Logs a rejection, with rate limiting. */
     void refuses(String kind, String why) {
         server.refused();
         warn(kind, why);
     }
 
-    /** The same for a client that stays. */
+    /** Logs a warning about a client that stays connected, with rate limiting. */
     void warn(String kind, String why) {
         quietLog.warn(kind, why);
     }
@@ -286,7 +290,7 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
         openingOrClosing.add(connection);
     }
 
-    /** A connection has asked for a session, or goes without having asked. Called once for each. */
+    /** Called once per connection, when it requests a session or closes without doing so. */
     void settled() {
         server.admission.settled();
     }
@@ -314,12 +318,12 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
         }
     }
 
-    /** Somebody who has a session has signed in. */
+    /** Called when a client with a session has authenticated. */
     void signedIn() {
         server.sessionsChanged();
     }
 
-    /** @param hadSession whether {@link #opened} has been called for it */
+    /** @param hadSession whether {@link #opened} was called for it */
     void leaving(ZkConnection connection, boolean hadSession) {
         watches.removeAll(connection.processor);
         lockEntries.removeAll(connection.processor);
@@ -347,9 +351,12 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
         }
     }
 
-    // ---- turns
+    // Turns.
 
-    /** The connection has written something, or may take more. Its turn ends when the present batch has been played. */
+    /**
+     * Schedules the end of the connection's turn for after the current batch, because it has written output or may
+     * accept more input.
+     */
     void later(ZkConnection connection) {
         written.add(connection);
     }
@@ -358,7 +365,7 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
         touched.add(connection);
     }
 
-    /** Tells the leader that the session is alive, before the leader answers the next sync of this loop. */
+    /** Reports the session's heartbeat to the leader before this event loop's next sync completes. */
     void hears(RequestProcessor processor) {
         server.engine.touch(new long[] {processor.sessionId()});
     }
@@ -375,15 +382,12 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
         view().setEager(true);
     }
 
-    /** {@link ZkConnection#leaderFound} is called once it is known who leads. */
+    /** Calls {@link ZkConnection#leaderFound} once the leader is known. */
     void waitForLeader(ZkConnection connection, ConnectFrame handshake) {
         waitingForLeader.put(connection, handshake);
     }
 
-    /**
-     * If no connection of this loop watches anything or waits for a lock, the loop need not wake up for the writes of
-     * others.
-     */
+    /** An event loop without watches or lock waiters need not wake up for other clients' writes. */
     void turnEnded() {
         view().setEager(!watches.isEmpty()
                 || !feeds().isEmpty()
@@ -494,7 +498,7 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
         }
     }
 
-    /** Clients stay connected for months, and use their tokens as long. */
+    /** Records token usage, because clients stay connected with a token for months. */
     private void noteTokens() {
         PasswordChecker signIns = server.signIn.passwords();
         if (signIns == null || rights().isOpen()) {
@@ -509,7 +513,7 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
         signIns.tokens().flush(view());
     }
 
-    /** Somebody is here by this proof. */
+    /** Records that a credential is in use. */
     void used(Authentication proof) {
         PasswordChecker signIns = server.signIn.passwords();
         if (signIns != null) {
@@ -517,9 +521,7 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
         }
     }
 
-    /**
-     * Closes the sessions of users and tokens that were removed, disabled or revoked, so that others get their locks.
-     */
+    /** Closes the sessions of deleted, disabled or revoked users and tokens, which releases their locks. */
     private void endRevoked() {
         view().catchUp();
         AccessPolicy now = rights();
@@ -557,8 +559,8 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
     }
 
     /**
-     * Tells the audit trail who reads, where people want to know it. One event loop's own: it remembers what it has
-     * told, since clients ask for the same keys many thousand times a second.
+     * Audits reads in the namespaces that enable it. Confined to one event loop. It remembers what it has reported,
+     * because clients read the same keys thousands of times per second.
      */
     static final class NotedReads {
         private static final int TOLD_MAX = 10_000;
@@ -567,15 +569,15 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
         private final Set<Told> told = new HashSet<>();
         private long hour;
         private DataTree tree = DataTree.empty();
-        /** Whether there is something to be told in that tree. */
+        /** Whether that tree has any audited namespace. */
         private boolean on;
 
-        /** @param signIns null if nobody can sign in: then nobody is known */
+        /** @param signIns null if authentication is disabled, in which case no reader is known */
         NotedReads(@Nullable PasswordChecker signIns) {
             this.reads = signIns == null ? null : signIns.audit().reads();
         }
 
-        /** Whoever signs in becomes another caller, and to compare the ids would take longer. */
+        /** Each authentication creates a new caller, and comparing the IDs would be slower. */
         private record Told(Caller caller, String path, boolean allowed) {
             @Override
             @SuppressWarnings("ReferenceEquality")
@@ -589,7 +591,7 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
             }
         }
 
-        @SuppressWarnings("ReferenceEquality") // each change makes another tree
+        @SuppressWarnings("ReferenceEquality") // Every change creates a new tree.
         void note(DataTree now, String path, boolean allowed, Caller caller) {
             if (reads == null) {
                 return;

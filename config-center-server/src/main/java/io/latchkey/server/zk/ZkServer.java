@@ -51,16 +51,14 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The client port: as many event loops as configured, which share it. All public methods may be called from any thread.
- */
+/** The client port, shared by the configured number of event loops. All public methods are thread-safe. */
 public final class ZkServer {
     private static final String PORTS = "io.latchkey.client-ports";
 
     private final Vertx vertx;
     final ZkConfig config;
     final ZabServer engine;
-    /** The port that all loops share. */
+    /** The port that all event loops share. */
     private final int sharedPort;
 
     final @Nullable TlsPort tls;
@@ -76,7 +74,7 @@ public final class ZkServer {
     private final AtomicLong sessionChanges = new AtomicLong();
     private final ActiveAlerts attention = new ActiveAlerts();
     final TraceMask trace = new TraceMask();
-    /** For clients that have missed changes of the configuration. */
+    /** Used by clients that have missed configuration changes. */
     final KeyChangeIndex changes = new KeyChangeIndex();
 
     final DeliveryTable deliveries;
@@ -117,7 +115,7 @@ public final class ZkServer {
         this.ids = new SessionIds(config.serverId());
     }
 
-    /** A client that accepts a read-only server uses the word {@code isro} to look for a server that takes writes. */
+    /** Read-only clients use {@code isro} to find a writable server. */
     private static Set<String> words(ZkConfig config) {
         Set<String> words = new HashSet<>(config.fourLetterWords());
         if (config.rules().readOnly()) {
@@ -126,23 +124,23 @@ public final class ZkServer {
         return words;
     }
 
-    /** 0 if there is to be none. */
+    /** Returns 0 if the port is disabled. */
     private static int shared(Vertx vertx, @Nullable Integer port) {
         return port == null ? 0 : port == 0 ? anyPort(vertx) : port;
     }
 
-    /** To Vert.x, a negative port means any free port, and all that give the same number share it. */
+    /** Vert.x treats a negative port as any free port, shared by the listeners that pass the same number. */
     private static int anyPort(Vertx vertx) {
         Integer count = vertx.sharedData().<String, Integer>getLocalMap(PORTS).merge(PORTS, 1, Integer::sum);
         return -(count == null ? 1 : count);
     }
 
     /**
-     * Starts to serve clients.
+     * Starts serving clients.
      *
-     * @param engine started already; clients are refused while it does not serve
-     * @param membership tells who belongs to the ensemble
-     * @return completed when the port is open; fails when it can't be opened
+     * @param engine a started engine; clients are rejected while it is not serving
+     * @param membership the cluster membership
+     * @return a future that completes when the port is open, or fails if it cannot be opened
      */
     public static Future<ZkServer> start(Vertx vertx, ZkConfig config, ZabServer engine, ClusterMembers membership) {
         return start(
@@ -150,10 +148,10 @@ public final class ZkServer {
     }
 
     /**
-     * The same, for clients that sign in, and with one more port.
+     * Starts serving clients, with authentication and an additional TLS port.
      *
-     * @param tls        null for none
-     * @param deliveries gets who follows the configuration
+     * @param tls null for none
+     * @param deliveries records the configuration subscribers
      */
     public static Future<ZkServer> start(
             Vertx vertx,
@@ -167,7 +165,7 @@ public final class ZkServer {
                 vertx, config, tls, signIn, engine, membership, deliveries, new MemoryLedger(MemoryBudget.ofProcess()));
     }
 
-    /** Starts to serve clients, and charges their memory to a ledger that is shared with the other ports. */
+    /** Starts serving clients, and charges their memory to a ledger that is shared with the other ports. */
     public static Future<ZkServer> start(
             Vertx vertx,
             ZkConfig config,
@@ -185,17 +183,17 @@ public final class ZkServer {
         });
     }
 
-    /** The port for clients without TLS. If any port was wanted, this is the real one; 0 if there is none. */
+    /** Returns the bound plaintext port, or 0 if there is none. */
     public int port() {
         return port;
     }
 
-    /** The port for clients that speak TLS. If any port was wanted, this is the real one; 0 if there is none. */
+    /** Returns the bound TLS port, or 0 if there is none. */
     public int tlsPort() {
         return tlsPort;
     }
 
-    /** Opens the ports, each if there is to be one, for one loop of those that share them. On that loop. */
+    /** Opens the configured ports for one event loop. Call on that loop. */
     Future<?> open(Handler<NetSocket> connected, BiConsumer<NetSocket, ServerTls> connectedByTls) {
         Future<?> plain = config.port() == null
                 ? Future.succeededFuture()
@@ -227,14 +225,14 @@ public final class ZkServer {
         }
     }
 
-    /** The present connections. */
+    /** Returns the current connections. */
     public List<ClientConnection> connections() {
         List<ClientConnection> all = new ArrayList<>();
         connections.forEach(c -> all.add(c.snapshot()));
         return all;
     }
 
-    /** Another number whenever a client has come, gone or signed in. */
+    /** Returns a counter that changes whenever a client connects, disconnects or authenticates. */
     public long sessionChanges() {
         return sessionChanges.get();
     }
@@ -243,12 +241,12 @@ public final class ZkServer {
         sessionChanges.incrementAndGet();
     }
 
-    /** How many connections and requests were refused since the start, for reasons that are in the log. */
+    /** Returns the number of connections and requests rejected since startup. The reasons are logged. */
     public long refusals() {
         return refusals.get();
     }
 
-    /** What a person should look at. */
+    /** Returns the active alerts. */
     public ActiveAlerts attention() {
         return attention;
     }
@@ -257,7 +255,7 @@ public final class ZkServer {
         refusals.incrementAndGet();
     }
 
-    /** Stops to listen and closes all connections; their sessions live on until they time out. */
+    /** Stops listening and closes all connections. Their sessions remain until they time out. */
     public Future<Void> close() {
         String id = deploymentId;
         deploymentId = null;
@@ -268,12 +266,12 @@ public final class ZkServer {
         loops.add(loop);
     }
 
-    /** Tells whether this server leads now. Any loop that learns of it may call this. */
+    /** Records whether this server is the leader. Any event loop may call this. */
     void leads(boolean now) {
         if (!now) {
             leadingSinceNanos.set(0);
         } else if (leadingSinceNanos.get() == 0) {
-            leadingSinceNanos.set(System.nanoTime() | 1); // 0 is for "not"
+            leadingSinceNanos.set(System.nanoTime() | 1); // Zero means not leading.
         }
     }
 
@@ -289,14 +287,14 @@ public final class ZkServer {
         return nanos == 0 ? 0 : TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - nanos);
     }
 
-    /** What this server can tell about itself, with the tree that {@code view} shows. */
+    /** Returns this server's report, using the tree of {@code view}. */
     public ServerReport report(LocalTreeView view) {
         return new PortReport(vertx, this, view, loops);
     }
 
     /**
-     * Decides who may connect. Counts the connections of each address, and those that have not asked for a session yet.
-     * Any thread.
+     * Admission control for connections. Counts connections per address, and those that have not requested a session
+     * yet. Thread-safe.
      */
     static final class Admission {
         private static final long SECOND_NANOS = 1_000_000_000L;
@@ -304,11 +302,11 @@ public final class ZkServer {
         private final int clientsMax;
         private final int perAddressMax;
         private final int halfOpenMax;
-        /** The average time between two new connections; 0 for no limit. */
+        /** The average interval between new connections, or 0 for no limit. */
         private final long intervalNanos;
 
         private final LongSupplier nanoClock;
-        /** When the next connection would come if there had been one in each interval. */
+        /** When the next connection would arrive if there had been one per interval. */
         private final AtomicLong expectedNanos;
 
         private final ConcurrentMap<String, Integer> byAddress = new ConcurrentHashMap<>();
@@ -317,9 +315,9 @@ public final class ZkServer {
         private final AtomicLong refused = new AtomicLong();
 
         /**
-         * @param clientsMax of all addresses together
+         * @param clientsMax the limit across all addresses
          * @param perAddressMax 0 for no limit
-         * @param newPerSecondMax on average, and in the worst second twice as many; 0 for no limit
+         * @param newPerSecondMax the average rate, with bursts of up to twice as many in one second; 0 for no limit
          */
         Admission(int clientsMax, int perAddressMax, int halfOpenMax, int newPerSecondMax, LongSupplier nanoClock) {
             this.clientsMax = clientsMax;
@@ -347,8 +345,8 @@ public final class ZkServer {
         }
 
         /**
-         * @return why the connection must be closed; or null, then {@link #settled} and {@link #gone} must be called,
-         *         once each
+         * @return the reason to close the connection, or null, in which case {@link #settled} and {@link #gone} must
+         *     each be called once
          */
         @Nullable
         String admit(String address) {
@@ -385,12 +383,12 @@ public final class ZkServer {
             return null;
         }
 
-        /** How many were refused. */
+        /** Returns the number of rejected connections. */
         long refused() {
             return refused.get();
         }
 
-        /** The connection has asked for a session, or was closed before that. */
+        /** Called when the connection requests a session or closes without doing so. */
         void settled() {
             halfOpen.decrementAndGet();
         }
@@ -402,8 +400,8 @@ public final class ZkServer {
     }
 
     /**
-     * Digests of the tree after some of the last transactions. All servers choose the same transactions, so that their
-     * digests can be compared. Any thread.
+     * The tree digests after some recent transactions. All servers pick the same transactions, so that their digests
+     * can be compared. Thread-safe.
      */
     static final class DigestLog {
         private static final long INTERVAL = 128;
@@ -411,7 +409,7 @@ public final class ZkServer {
 
         private final ConcurrentSkipListMap<Long, Long> byZxid = new ConcurrentSkipListMap<>();
 
-        /** Called by each loop for each transaction. All give the same digest, since they have the same tree. */
+        /** Called by every event loop for every transaction, each with the same digest. */
         void note(long zxid, long digest) {
             if (zxid % INTERVAL == 0 && byZxid.put(zxid, digest) == null && byZxid.size() > KEPT) {
                 byZxid.pollFirstEntry();
@@ -423,7 +421,7 @@ public final class ZkServer {
         }
     }
 
-    /** What the client port can tell about itself, seen from one of its loops. */
+    /** The client port's report, as seen from one of its event loops. */
     private static final class PortReport implements ServerReport {
         private final Vertx vertx;
         private final ZkServer server;
@@ -526,7 +524,7 @@ public final class ZkServer {
                     .mapEmpty();
         }
 
-        /** Asks all loops, each on its own thread, since only a loop may read what belongs to it. */
+        /** Queries every event loop on its own thread, because its state is confined to it. */
         private <T> Future<List<T>> ofAll(Function<ZkLoop, T> question) {
             List<Future<T>> answers = loops.stream()
                     .map(loop -> loop.ask(() -> question.apply(loop)))
@@ -540,7 +538,7 @@ public final class ZkServer {
             return view.onThisLoop(WorkerPool.MONITORING.run(vertx, work));
         }
 
-        /** As ZooKeeper tells of a port that is not there. */
+        /** Formats a port, reporting an absent one as ZooKeeper does. */
         private static String port(int actual) {
             return Integer.toString(actual == 0 ? -1 : actual);
         }

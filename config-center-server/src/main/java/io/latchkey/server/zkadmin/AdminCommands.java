@@ -25,17 +25,17 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The commands of ZooKeeper's admin server, and what they tell in JSON. As with ZooKeeper, a command that can't be
- * carried out answers with an {@code error}.
+ * Implements the commands of ZooKeeper's AdminServer with JSON responses. As in ZooKeeper, a failed command responds
+ * with an {@code error} field.
  */
 public final class AdminCommands {
-    /** The parameter that {@code set_trace_mask} takes. */
+    /** The parameter of {@code set_trace_mask}. */
     public static final String TRACE_MASK = "traceMask";
 
     private static final String ERROR = "error";
     private static final int EPHEMERALS_MAX = 100_000;
 
-    /** The settings that are text; ZooKeeper gives all others as numbers. */
+    /** The settings that are strings. ZooKeeper returns all others as numbers. */
     private static final Set<String> DIRECTORIES = Set.of("dataDir", "dataLogDir");
 
     private static final List<String> SETTINGS = List.of(
@@ -49,7 +49,7 @@ public final class AdminCommands {
             "serverId",
             "clientPortListenBacklog");
 
-    /** @param always whether it also answers on a server that does not serve */
+    /** @param always whether the command also works while the server is not serving */
     private record Command(
             String name,
             boolean always,
@@ -100,16 +100,16 @@ public final class AdminCommands {
         return new Command(name, true, (report, unused) -> action.apply(report), List.of(shortNames));
     }
 
-    /** The names of all commands as they stand in addresses, sorted. */
+    /** Returns the sorted names of all commands, as used in URLs. */
     public static List<String> names() {
         return COMMANDS.stream().map(Command::name).toList();
     }
 
     /**
-     * What the command of this name answers.
+     * Runs the named command.
      *
-     * @param traceMask the parameter {@link #TRACE_MASK}
-     * @return completed on any thread
+     * @param traceMask the {@link #TRACE_MASK} parameter
+     * @return a future completed on any thread
      */
     public static Future<JsonObject> run(String name, @Nullable String traceMask, ServerReport report) {
         for (Command command : COMMANDS) {
@@ -238,7 +238,7 @@ public final class AdminCommands {
         return report.readOnlyMode() || report.engine().disk().low();
     }
 
-    /** Without the time when the snapshot was taken, which only its file knows. */
+    /** Omits the snapshot's timestamp, which only its file records. */
     private static JsonObject lastSnapshot(ServerReport report) {
         return new JsonObject().put("zxid", Long.toHexString(report.engine().lastSnapshotZxid()));
     }
@@ -260,7 +260,7 @@ public final class AdminCommands {
         return report.aside(() -> ephemerals(tree));
     }
 
-    /** For a session with very many ephemerals, the list is cut. */
+    /** Truncates the list for a session with very many ephemeral znodes. */
     private static JsonObject ephemerals(DataTree tree) {
         SortedMap<String, Object> paths = new TreeMap<>();
         int left = EPHEMERALS_MAX;
@@ -311,7 +311,7 @@ public final class AdminCommands {
                 .put("node_count", report.tree().nodeCount() - HiddenDefaultNodes.count(report.tree()));
     }
 
-    /** Before the first answer, all figures are -1, as with ZooKeeper. */
+    /** As in ZooKeeper, all values are -1 before the first response. */
     private static JsonObject responses(MinAvgMax bytes) {
         boolean none = bytes.count() == 0;
         return new JsonObject()

@@ -13,10 +13,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Bytes of all files in the directories of a server.
+ * The total file size of a server's directories, in bytes.
  *
- * @param data where snapshots are
- * @param log where the journal is
+ * @param data the snapshot directory
+ * @param log the journal directory
  */
 record DirectorySizes(long data, long log) {
     static Future<DirectorySizes> of(ServerReport report) {
@@ -28,7 +28,7 @@ record DirectorySizes(long data, long log) {
     private static long measure(@Nullable String directory) throws IOException {
         Path top = directory == null ? null : Path.of(directory);
         if (top == null || !Files.isDirectory(top)) {
-            return 0; // the data are in memory
+            return 0; // The data is in memory.
         }
         AtomicLong bytes = new AtomicLong();
         Files.walkFileTree(top, new SimpleFileVisitor<>() {
@@ -40,7 +40,7 @@ record DirectorySizes(long data, long log) {
 
             @Override
             public FileVisitResult visitFileFailed(Path file, IOException gone) {
-                // segments and snapshots that are no longer needed may be deleted at any time
+                // Obsolete segments and snapshots may be deleted at any time.
                 return FileVisitResult.CONTINUE;
             }
         });

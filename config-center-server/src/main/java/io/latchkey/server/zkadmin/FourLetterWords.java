@@ -25,25 +25,25 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * ZooKeeper's four-letter words, in the form that its monitoring tools read. Only those on the whitelist are answered;
- * the others are known and refused.
+ * Implements ZooKeeper's four-letter words in the format that its monitoring tools parse. Words that are not on the
+ * whitelist are recognized but rejected.
  */
 public final class FourLetterWords {
-    /** On the whitelist, this stands for all words. */
+    /** The whitelist entry that matches all words. */
     public static final String ALL = "*";
 
     /**
-     * The version of ZooKeeper whose protocol is spoken. Monitoring tools parse all of it: number, comma,
-     * {@code built on}, date.
+     * The ZooKeeper version whose protocol is implemented. Monitoring tools parse the whole string: number, comma,
+     * {@code built on} and date.
      */
     static final String VERSION = "3.9.5-latchkey, built on " + buildDate();
 
-    /** Our own: tells who knows the client port where the HTTP API is, as {@code http:8080}. Everybody may ask. */
+    /** A Latchkey extension that returns the HTTP API's location, such as {@code http:8080}. Always allowed. */
     public static final String HTTP = "http";
 
     static final String NOT_SERVING = "This ZooKeeper instance is not currently serving requests";
 
-    /** Sets the trace mask to the eight bytes that follow it. */
+    /** Sets the trace mask to the following eight bytes. */
     private static final String SET_TRACE_MASK = "stmk";
 
     private static final Set<String> KNOWN = Set.of(
@@ -67,26 +67,26 @@ public final class FourLetterWords {
             "wchp",
             "wchs");
 
-    /** How many ephemerals are listed. That is enough to find a problem, and it takes only a moment. */
+    /** The maximum number of ephemeral znodes listed, which is enough for diagnosis and quick to produce. */
     private static final int EPHEMERALS_MAX = 100_000;
 
     private static final int SESSIONS_MAX = 100_000;
 
     private final Set<String> whitelist;
 
-    /** @param whitelist words that may be answered; {@link #ALL} for every one */
+    /** @param whitelist the allowed words, or {@link #ALL} */
     public FourLetterWords(Set<String> whitelist) {
         this.whitelist = Set.copyOf(whitelist);
     }
 
-    /** @return null if the first four bytes of a connection are no such word */
+    /** @return null if the first four bytes of a connection are not a known word */
     public static @Nullable String word(int first) {
         byte[] bytes = {(byte) (first >> 24), (byte) (first >> 16), (byte) (first >> 8), (byte) first};
         String word = new String(bytes, StandardCharsets.ISO_8859_1);
         return KNOWN.contains(word) ? word : null;
     }
 
-    /** How many bytes behind the word are its argument, if the word is answered. */
+    /** Returns the length of the argument that follows an allowed word. */
     public int argumentBytes(String word) {
         return word.equals(SET_TRACE_MASK) && isAnswered(word) ? Long.BYTES : 0;
     }
@@ -96,9 +96,9 @@ public final class FourLetterWords {
     }
 
     /**
-     * @param word that {@link #word} has found
-     * @param argument that came behind it, if it takes one
-     * @return completed at once, or, if other servers or threads have to be asked, later on any thread
+     * @param word a result of {@link #word}
+     * @param argument the word's argument, if it takes one
+     * @return a future that is already complete, or completes on any thread if other servers or threads are involved
      */
     public Future<String> answer(String word, long argument, ServerReport report) {
         if (!isAnswered(word)) {
@@ -158,7 +158,7 @@ public final class FourLetterWords {
         return report.engine().disk().low() ? "ro" : "rw";
     }
 
-    /** When this program was built, as ZooKeeper tells it. The build writes this into a file beside this class. */
+    /** Returns the build date in ZooKeeper's format, from a resource that the build writes next to this class. */
     private static String buildDate() {
         try (InputStream file = FourLetterWords.class.getResourceAsStream("build-date.txt")) {
             if (file == null) {
@@ -202,7 +202,7 @@ public final class FourLetterWords {
         return out.toString();
     }
 
-    /** Before the first proposal, all figures are -1, as with ZooKeeper. */
+    /** As in ZooKeeper, all values are -1 before the first proposal. */
     private static String proposals(Measurements bytes) {
         return bytes.count() == 0 ? "-1/-1/-1" : bytes.last() + "/" + bytes.min() + "/" + bytes.max();
     }
@@ -256,10 +256,7 @@ public final class FourLetterWords {
         return out.toString();
     }
 
-    /**
-     * Only the leader's engine knows the deadlines of sessions. So all servers list sessions in the way of
-     * ZooKeeper's followers.
-     */
+    /** Only the leader's engine knows session deadlines, so all servers list sessions as ZooKeeper's followers do. */
     private static String sessions(DataTree tree) {
         List<Session> sessions = new ArrayList<>(tree.sessions());
         sessions.sort(Comparator.comparingLong(Session::id));

@@ -15,8 +15,8 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What {@code mntr} and the admin server's {@code monitor} tell, by ZooKeeper's names and with its meaning. Some names
- * have no meaning for this server; they are left out, and the manual lists them.
+ * The output of {@code mntr} and the AdminServer's {@code monitor} command, with ZooKeeper's names and semantics.
+ * Metrics that do not apply to this server are omitted and are listed in the manual.
  */
 final class MntrReport {
     private final Map<String, Object> values = new LinkedHashMap<>();
@@ -65,7 +65,7 @@ final class MntrReport {
         put("ephemerals_count", tree.ephemeralCount());
         put("approximate_data_size", tree.dataBytes());
         put("global_sessions", tree.sessions().size());
-        put("local_sessions", 0); // all sessions belong to the whole ensemble
+        put("local_sessions", 0); // All sessions are global.
     }
 
     private void traffic(ServerReport.Figures figures) {
@@ -125,14 +125,14 @@ final class MntrReport {
         }
     }
 
-    /** Figures that ZooKeeper does not have. */
+    /** Adds the metrics that ZooKeeper does not have. */
     private void own(EngineStatus engine, DataTree tree) {
         put("proposal_count", engine.proposalBytes().count());
         put("digest_mismatches_count", engine.past().divergences());
         put("last_zxid", tree.zxid());
         put("pending_submissions", engine.pending());
         put("journal_bytes", engine.journalBytes());
-        // otherwise nobody has measured it yet, or the data are in memory
+        // Otherwise free space has not been measured yet, or the data is in memory.
         if (engine.disk().freeBytes() < Long.MAX_VALUE) {
             put("disk_free_bytes", engine.disk().freeBytes());
         }
@@ -140,7 +140,7 @@ final class MntrReport {
         put("divergences", engine.past().divergences());
     }
 
-    /** How many files this process has open, and may have, as far as the operating system tells it. */
+    /** Returns the open and maximum file descriptor counts, where the OS reports them. */
     private static Map<String, Object> openFiles() {
         return ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix
                 ? Map.of(

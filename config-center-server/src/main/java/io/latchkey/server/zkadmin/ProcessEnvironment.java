@@ -3,10 +3,7 @@ package io.latchkey.server.zkadmin;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/**
- * What the word {@code envi} answers. kazoo, and what builds on it, reads the version of the server from its first
- * pair.
- */
+/** The output of {@code envi}. Kazoo and the tools built on it read the server version from the first entry. */
 final class ProcessEnvironment {
     private static final int MIB = 1 << 20;
 

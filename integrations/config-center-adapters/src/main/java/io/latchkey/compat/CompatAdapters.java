@@ -21,13 +21,13 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The rooms that are switched on, on one event loop. */
+/** The enabled adapters on one event loop. */
 public final class CompatAdapters implements CompatAdapter {
     private final List<CompatAdapter> rooms = new ArrayList<>();
     private final ConfigContentService contents;
     private final MisconfiguredClients misconfigured;
 
-    /** What the server finds. */
+    /** The service provider that the server loads. */
     public static final class Found implements Provider {
         @Override
         public ForLoops serve(Set<OtherCenter> served, HttpDependencies dependencies) {

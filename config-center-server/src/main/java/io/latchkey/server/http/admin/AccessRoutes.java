@@ -39,14 +39,14 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Users and roles: lists and changes them, signs users out, and explains who may do what. */
+/** Endpoints that list and modify users and roles, sign users out, and explain authorization decisions. */
 public record AccessRoutes(HttpLoopContext loop) {
     private static final String USERS = "/api/v1/access/users";
     private static final String ROLES = "/api/v1/access/roles";
     private static final String SAME_AS = "samePersonAs";
     private static final Set<String> USER_FIELDS =
             Set.of("password", "roles", "disabled", "sasl", SAME_AS, BodyFields.VERSION);
-    /** Whether the tokens are revoked too that the user has made for applications. */
+    /** The parameter that also revokes the application tokens that the user created. */
     private static final String WITH_TOKENS = "withTokens";
 
     public List<Endpoint> endpoints() {
@@ -80,7 +80,7 @@ public record AccessRoutes(HttpLoopContext loop) {
         loop.read(request, tree -> users(tree, null));
     }
 
-    /** @param name of a person of whom only the users are told; null for all */
+    /** @param name restricts the result to the users linked to this person, or null for all */
     private ApiResponse users(DataTree tree, @Nullable String name) {
         AccessPolicy rights = loop.rights(tree);
         LinkedIdentities persons = LinkedIdentities.of(tree, rights);
@@ -108,13 +108,13 @@ public record AccessRoutes(HttpLoopContext loop) {
                 .put(BodyFields.VERSION, AccessStore.versionOfUser(tree, user.name()));
     }
 
-    /** The other names of the human who has this one. */
+    /** Returns the other user names of the same person. */
     private static JsonArray others(LinkedIdentities persons, String user) {
         return new JsonArray(
                 persons.names(user).stream().filter(name -> !name.equals(user)).toList());
     }
 
-    /** Makes a user, or changes the fields that the body names. */
+    /** Creates a user, or updates the fields present in the body. */
     private void putUser(ApiRequest request) {
         String name = name(request, "user");
         JsonObject body = request.json(USER_FIELDS);
@@ -161,14 +161,12 @@ public record AccessRoutes(HttpLoopContext loop) {
                 }));
     }
 
-    /** Another user, the user himself, or empty. */
+    /** Returns another user's name, the user's own name, or an empty string. */
     private static String samePerson(JsonObject body) {
         return body.getValue(SAME_AS) == null ? "" : BodyFields.text(body, SAME_AS);
     }
 
-    /**
-     * Whoever wants to make a user does not know that somebody else has the name already, whom the provider lets in.
-     */
+    /** Rejects an attempt to create a user whose name already belongs to an SSO user, which the caller may not know. */
     private static void requireNoPerson(User user, boolean changes) {
         ProviderAccount account = user.account();
         if (account != null && changes) {
@@ -197,7 +195,7 @@ public record AccessRoutes(HttpLoopContext loop) {
                 .map(tree -> ApiResponse.noContent()));
     }
 
-    /** Ends all by which a person is signed in, under all of his names; if asked, also what he has made. */
+    /** Ends all of a person's sign-ins under all linked names, and optionally revokes the tokens they created. */
     private void signOut(ApiRequest request) {
         String name = name(request, "user");
         JsonObject body = request.json(Set.of(WITH_TOKENS, "disable"));
@@ -273,7 +271,7 @@ public record AccessRoutes(HttpLoopContext loop) {
                 .map(tree -> ApiResponse.noContent()));
     }
 
-    /** Tells whether somebody may do something, and by which rule. Only administrators may ask about others. */
+    /** Explains whether an action is allowed and by which rule. Only administrators may query other identities. */
     private void explain(ApiRequest request) {
         Action verb = BodyFields.parsed(
                 () -> Permission.parse(required(request, "verb")).verb());

@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 /** The commands of ZooKeeper's AdminServer, at the same URLs. */
 public record AdminServerRoutes(HttpLoopContext loop) {
     private static final String COMMANDS = "/commands";
-    /** By both of their names: what they tell has paths of znodes, and so names of keys and locks. */
+    /** The commands, under both of their names, whose output contains znode paths and therefore key and lock names. */
     private static final Set<String> WITH_PATHS = Set.of("dump", "watches", "wchc", "watches_by_path", "wchp");
 
     private static final List<Resource> ALL_PATHS =
@@ -37,7 +37,7 @@ public record AdminServerRoutes(HttpLoopContext loop) {
                         AdminCommands.TRACE_MASK));
     }
 
-    /** Links for a browser. */
+    /** Lists the commands as links for a browser. */
     private void listCommands(ApiRequest request) {
         String links = AdminCommands.names().stream()
                 .map(name -> "<a href=\"" + COMMANDS + "/" + name + "\">" + name + "</a>\n<br/>\n")
@@ -45,9 +45,7 @@ public record AdminServerRoutes(HttpLoopContext loop) {
         request.answer(new ApiResponse(200, Map.of("Content-Type", "text/html; charset=utf-8"), Buffer.buffer(links)));
     }
 
-    /**
-     * Some commands reset figures or set what is traced. So a page of another site must not make a browser run them.
-     */
+    /** Some commands reset statistics or change tracing, so cross-site browser requests must not run them. */
     private void runCommand(ApiRequest request) {
         String site = request.header("Sec-Fetch-Site");
         if ("cross-site".equals(site) || "same-site".equals(site)) {

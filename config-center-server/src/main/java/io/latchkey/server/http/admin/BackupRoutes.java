@@ -32,11 +32,11 @@ import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Sends a backup of everything. Only for administrators, since it also holds the hashes of passwords. */
+/** Streams a full backup. Restricted to administrators, because it contains password hashes. */
 public record BackupRoutes(HttpLoopContext loop) {
     private static final Logger log = LoggerFactory.getLogger(BackupRoutes.class);
 
-    /** Name of the lock that allows one backup at a time, and of the thread that writes it. */
+    /** The name of the lock that allows one backup at a time, and of the writer thread. */
     private static final String NAME = "latchkey-backup";
 
     private static final long TURN_MS = 100;
@@ -48,7 +48,7 @@ public record BackupRoutes(HttpLoopContext loop) {
                         .forAdministrators());
     }
 
-    /** Any server can send a backup. It has everything that was committed on any server before the request. */
+    /** Sends a backup, which any server can do. It contains everything committed before the request. */
     private void send(ApiRequest request) {
         AuthenticatedCaller visitor = request.visitor();
         PrivilegeEscalationGuard.requireEverything(visitor, visitor.rights(), "a backup contains all data");
@@ -75,7 +75,7 @@ public record BackupRoutes(HttpLoopContext loop) {
                         .onSuccess(tree -> write(request, tree, turn)));
     }
 
-    /** Writes the backup on a thread of its own, since this may take minutes. */
+    /** Writes the backup on a dedicated thread, because it may take minutes. */
     private void write(ApiRequest request, DataTree tree, Lock turn) {
         HttpServerResponse response = request.context().response();
         response.setChunked(true)
@@ -110,8 +110,8 @@ public record BackupRoutes(HttpLoopContext loop) {
     }
 
     /**
-     * Lets a thread write the body of an answer like a file. The thread waits until the client has taken what was sent
-     * before, so at most two pieces are in memory. Does not end the answer.
+     * A blocking stream over a response body. Each write waits until the client has consumed the previous one, so at
+     * most two chunks are in memory. Does not end the response.
      */
     private static final class ResponseOutput extends OutputStream {
         private static final long PATIENCE_SECONDS = 60;
@@ -134,7 +134,7 @@ public record BackupRoutes(HttpLoopContext loop) {
             before = response.write(Buffer.buffer(length).appendBytes(bytes, from, length));
         }
 
-        /** Returns when the client has taken what was written. */
+        /** Blocks until the client has consumed the written data. */
         void awaitTaken() throws IOException {
             try {
                 before.toCompletionStage().toCompletableFuture().get(PATIENCE_SECONDS, TimeUnit.SECONDS);

@@ -47,7 +47,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The ensemble: who leads, how each server is, and the sessions of clients with what they hold, wait for and read. */
+/**
+ * Endpoints for cluster status: the leader, each server's state, and client sessions with what they hold, wait for and
+ * read.
+ */
 public record ClusterRoutes(HttpLoopContext loop) {
     private static final String SESSIONS = "/api/v1/sessions";
     private static final int SESSIONS_MAX = 1_000;
@@ -67,7 +70,7 @@ public record ClusterRoutes(HttpLoopContext loop) {
                         .forAdministrators());
     }
 
-    /** Tells who knows the address of this API alone where clients connect. */
+    /** Returns the client ports, for callers that know only this API's URL. */
     private void ports(ApiRequest request) {
         Map<String, String> settings =
                 loop.dependencies().report().apply(loop.view()).settings();
@@ -76,7 +79,7 @@ public record ClusterRoutes(HttpLoopContext loop) {
                 .put("clientTls", Integer.valueOf(settings.getOrDefault("secureClientPort", "-1")))));
     }
 
-    /** Answers even when the server does not serve clients, since people want to see the ensemble then. */
+    /** Responds even when the server is not serving clients, which is when operators need the status. */
     private void cluster(ApiRequest request) {
         DataTree tree = loop.latest();
         ClusterView cluster = loop.cluster();
@@ -112,7 +115,7 @@ public record ClusterRoutes(HttpLoopContext loop) {
         request.answer(ApiResponse.ok(json));
     }
 
-    /** How much more this server's heap can take. */
+    /** Returns the remaining capacity of this server's heap. */
     private JsonObject room(DataTree tree) {
         ClusterCapacity room = loop.cluster().status().room();
         HttpUsage http = loop.dependencies().usage();
@@ -232,8 +235,8 @@ public record ClusterRoutes(HttpLoopContext loop) {
     }
 
     /**
-     * The servers of the ensemble, as one of them sees them. The leader knows what each server has acknowledged. The
-     * others know what each server tells about itself.
+     * The cluster's servers as seen by one of them. The leader knows what each has acknowledged; the others know only
+     * what each reports about itself.
      */
     static final class ServerList {
         private static final String UP = "up";
@@ -248,7 +251,7 @@ public record ClusterRoutes(HttpLoopContext loop) {
             this.config = config;
         }
 
-        /** All members, and servers that follow the leader without being members, since these may be about to join. */
+        /** Lists all members, and non-members that follow the leader and may be about to join. */
         static JsonArray of(EngineStatus status, QuorumConfig config, ClusterStatus cluster) {
             Map<Integer, ServerStatus> statuses = cluster.all();
             ServerList list = new ServerList(config);
@@ -261,7 +264,7 @@ public record ClusterRoutes(HttpLoopContext loop) {
                     said.diskHangs() ? null : said.committedZxid()));
             for (LearnerStatus learner : status.learners()) {
                 if (!learner.linked() && config.member(learner.serverId()) == null) {
-                    continue; // this server has left
+                    continue; // This server has left the cluster.
                 }
                 String how = !learner.linked() ? DOWN : learner.upToDate() ? UP : SYNCHRONIZING;
                 list.put(learner.serverId(), "FOLLOWING", how, learner.ackedZxid());

@@ -45,7 +45,7 @@ public record HealthRoutes(HttpLoopContext loop) {
         request.answer(ApiResponse.ok(new JsonObject().put("live", true)));
     }
 
-    /** What a person should look at. A restart of this server would not help. */
+    /** Returns the alerts that need an operator. Restarting this server would not resolve them. */
     static JsonArray attention(HttpLoopContext loop, EngineStatus status) {
         ClusterView cluster = loop.cluster();
         DataTree tree = loop.view().tree();
@@ -71,7 +71,7 @@ public record HealthRoutes(HttpLoopContext loop) {
             attention.add(deadlock.summary());
         }
         for (ServerTls port : loop.dependencies().certificates(loop.config()).values()) {
-            Stream.ofNullable(port.attention()).forEach(attention::add); // ports may share one
+            Stream.ofNullable(port.attention()).forEach(attention::add); // Ports may share a certificate.
         }
         attention.addAll(loop.dependencies().attention().now());
         return new JsonArray(List.copyOf(attention));
@@ -90,7 +90,7 @@ public record HealthRoutes(HttpLoopContext loop) {
                 + " write completes";
     }
 
-    /** A process that stands still keeps its links for a while. */
+    /** Reports lagging servers. A stalled process keeps its links open for a while. */
     private static List<String> behind(HttpLoopContext loop, EngineStatus status) {
         Map<Integer, Lag> lags = loop.cluster().status().lags(status);
         return lags == null

@@ -33,12 +33,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
-/** Signing in and out by a browser, and who has signed in. */
+/** Endpoints for browser sign-in, sign-out and the current identity. */
 public final class LoginRoutes {
     private static final String ACCESS = "/api/v1/access";
     private static final Set<String> SIGN_IN_FIELDS = Set.of("user", "password");
     private static final Set<String> PASSWORD_FIELDS = Set.of("old", "new");
-    /** About a working day; after that people have to sign in again. */
+    /** The session lifetime, about one working day. */
     static final long SESSION_MS = TimeUnit.HOURS.toMillis(12);
 
     private final HttpLoopContext loop;
@@ -100,7 +100,10 @@ public final class LoginRoutes {
                 }));
     }
 
-    /** A cookie that scripts can't read and other sites can't use. If it was got by TLS, it is never sent without. */
+    /**
+     * Returns a cookie that scripts cannot read and other sites cannot use. If it was set over TLS, it is sent only
+     * over TLS.
+     */
     static Cookie cookie(HttpLoopContext loop, ApiRequest request, String secret, long lifeMs) {
         return Cookie.cookie(HttpAuthenticator.COOKIE, secret)
                 .setPath("/")
@@ -125,7 +128,7 @@ public final class LoginRoutes {
                 }));
     }
 
-    /** Tells a wrong old password apart from a session that has ended. */
+    /** Distinguishes a wrong old password from an expired session. */
     private static Future<Authentication> wrongOldPassword(Throwable why) {
         boolean wrong = why instanceof ProblemException refusal && refusal.status() == 401;
         return Future.failedFuture(
@@ -135,10 +138,10 @@ public final class LoginRoutes {
                         : why);
     }
 
-    /** @param old proved by the old password, which somebody may have changed since */
+    /** @param old the authentication with the old password, which may have been changed concurrently */
     private record Renewal(Authentication old, String hash) {}
 
-    /** Changes the password. All that began with the old one ends, but tokens of applications. */
+    /** Changes the password and ends everything established with the old one, except application tokens. */
     private void changePassword(ApiRequest request) {
         AuthenticatedCaller visitor = request.visitor();
         if (visitor.who().kind() != Identity.Kind.USER) {

@@ -41,7 +41,7 @@ import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** Shows and changes who belongs to the ensemble, and who leads it. */
+/** Endpoints that show and change the cluster's membership and leader. */
 public record MemberRoutes(HttpLoopContext loop) {
     private static final String MEMBERS = "/api/v1/cluster/members";
     private static final String MEMBER = MEMBERS + "/{serverId}";
@@ -118,7 +118,7 @@ public record MemberRoutes(HttpLoopContext loop) {
         });
     }
 
-    /** Answers when the change is done, so that removed servers may be switched off then. */
+    /** Responds once the change is complete, so that removed servers can then be shut down. */
     private void change(ApiRequest request, UnaryOperator<QuorumConfig> wish) {
         loop.serving();
         DataTree tree = loop.view().tree();
@@ -173,7 +173,7 @@ public record MemberRoutes(HttpLoopContext loop) {
         };
     }
 
-    /** Why a change can't be made yet, in words that say what to do. */
+    /** Returns why the change cannot be made yet, and what to do. */
     private static String notReady(EngineStatus status, QuorumConfig now, QuorumConfig next) {
         List<Integer> joining = new ArrayList<>();
         for (Member member : next.members()) {
@@ -199,7 +199,7 @@ public record MemberRoutes(HttpLoopContext loop) {
         return ProblemException.conflict("another membership change is in progress; retry shortly");
     }
 
-    /** Answers when another server leads and this one serves under it. */
+    /** Responds once another server leads and this one is serving under it. */
     private void transfer(ApiRequest request) {
         int successor = successor(request.json());
         loop.serving();
@@ -209,7 +209,7 @@ public record MemberRoutes(HttpLoopContext loop) {
             return;
         }
         Request transfer = new Request.TransferLeadership(successor);
-        // told before, since this server may die with the old leader
+        // Audit first, because this server may go down with the old leader.
         request.answer(audit(request, "begun")
                 .compose(told -> loop.timed(loop.view().submit(Submission.ofServer(transfer))))
                 .compose(committed -> {
@@ -224,7 +224,7 @@ public record MemberRoutes(HttpLoopContext loop) {
                 }));
     }
 
-    /** @param successor 0 for any other server */
+    /** @param successor the requested leader, or 0 for any other server */
     private String whyNotLedBy(int successor) {
         List<Integer> members =
                 loop.cluster().membership().of(loop.view().tree()).ids();
@@ -239,7 +239,7 @@ public record MemberRoutes(HttpLoopContext loop) {
                 : "server " + successor + " is not a voter or is not synchronized";
     }
 
-    /** Whether another server leads now. A server also serves for a while without a leader; then this is not yet so. */
+    /** Returns whether another server now leads. Returns false while this server is still serving without a leader. */
     private boolean handedOver(int before) {
         ServerState state = loop.view().state();
         return state.inBroadcast() && state.leader() != before;
@@ -250,7 +250,7 @@ public record MemberRoutes(HttpLoopContext loop) {
         return ApiResponse.ok(new JsonObject().put("leader", state.leader()).put("epoch", state.epoch()));
     }
 
-    /** None if the field is missing. */
+    /** Returns an empty map if the field is absent. */
     private static Map<Integer, MemberSpec> servers(JsonObject json, String field) {
         Map<Integer, MemberSpec> servers = new TreeMap<>();
         for (Object item : array(json, field)) {
@@ -268,7 +268,7 @@ public record MemberRoutes(HttpLoopContext loop) {
         return servers;
     }
 
-    /** None if the field is missing. */
+    /** Returns an empty set if the field is absent. */
     private static Set<Integer> ids(JsonObject json, String field) {
         Set<Integer> ids = new TreeSet<>();
         for (Object id : array(json, field)) {
@@ -286,7 +286,7 @@ public record MemberRoutes(HttpLoopContext loop) {
         throw ProblemException.badRequest("\"" + field + "\" must be an array");
     }
 
-    /** One server without its id. */
+    /** Parses one server, without its ID. */
     private static MemberSpec entry(JsonObject json) {
         BodyFields.checkFields(json, MEMBER_FIELDS);
         boolean observer = observer(json.getValue("kind"));
@@ -322,7 +322,7 @@ public record MemberRoutes(HttpLoopContext loop) {
         throw ProblemException.badRequest("\"kind\" must be VOTER or OBSERVER");
     }
 
-    /** The server in {@code serverId} that should lead next; 0 if the present leader may choose. */
+    /** Returns the requested leader from {@code serverId}, or 0 to let the current leader choose. */
     private static int successor(JsonObject json) {
         BodyFields.checkFields(json, Set.of("serverId"));
         Object id = json.getValue("serverId");

@@ -168,7 +168,7 @@ public record MemoryRoutes(HttpLoopContext loop) {
                                 loop.cluster().dataBytesMax(loop.view().tree())))));
     }
 
-    /** @param namespaces those that have something to purge */
+    /** @param namespaces the namespaces that have something to purge */
     private record Purgeable(List<String> namespaces, long deletedBytes, long oldVersionBytes) {
         static Purgeable of(DataTree tree, Collection<String> names, boolean oldVersions) {
             List<String> namespaces = new ArrayList<>();

@@ -52,7 +52,7 @@ public final class MetricsRoutes {
                 .asEssential());
     }
 
-    /** Answers even when the server does not serve, since that is when the figures are needed most. */
+    /** Responds even when the server is not serving, which is when metrics matter most. */
     private void metrics(ApiRequest request) {
         MetricsReport text = new MetricsReport();
         DataTree tree = loop.latest();
@@ -103,7 +103,7 @@ public final class MetricsRoutes {
                         cluster.status()
                                 .room()
                                 .isFull(tree, cluster.membership().of(tree)));
-        // otherwise nobody has measured it yet, or the data are in memory
+        // Otherwise free space has not been measured yet, or the data is in memory.
         if (disk.freeBytes() < Long.MAX_VALUE) {
             text.gauge(
                     "latchkey_disk_free_bytes", "Free space on the journal's file system, in bytes.", disk.freeBytes());
@@ -183,7 +183,7 @@ public final class MetricsRoutes {
         accounts.forEach(each -> accountRejectionsSeries.add(Map.of("account", each.name()), each.rejections()));
     }
 
-    /** Of those that take most memory, if there are very many. */
+    /** Writes per-namespace metrics, limited to the largest namespaces if there are very many. */
     private static void writeNamespaces(
             MetricsReport text, DataTree tree, AuthenticatedCaller visitor, NamespaceQuota room) {
         SortedMap<String, NamespaceUse> uses = new TreeMap<>();

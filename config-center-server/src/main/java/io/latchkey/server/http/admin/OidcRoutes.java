@@ -34,11 +34,11 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Signing in with the company's provider: sends people there, and receives them when they come back. */
+/** SSO endpoints, which redirect users to the identity provider and handle the callback. */
 public final class OidcRoutes {
     private static final String COOKIE = "latchkey-sign-in";
     private static final long COOKIE_SECONDS = 600;
-    /** Parameters that providers are known to add to the address of the callback; they may add others. */
+    /** The parameters that providers are known to add to the callback URL. They may add others. */
     private static final String[] SAID = {
         "code",
         "state",
@@ -54,9 +54,8 @@ public final class OidcRoutes {
     };
 
     /**
-     * This page sends the browser on, and not a redirect: after a redirect from another site, a browser does not send
-     * cookies that are for this site alone. The address is relative, since a proxy may serve all below a path of its
-     * own.
+     * A page is used instead of a redirect, because browsers do not send same-site cookies after a cross-site redirect.
+     * The URL is relative, because a proxy may add a path prefix.
      */
     private static final Buffer MOVE_ON = Buffer.buffer("<!doctype html><meta charset=\"utf-8\">"
             + "<meta http-equiv=\"refresh\" content=\"0;url=../../../\"><title>Latchkey</title>"
@@ -103,7 +102,7 @@ public final class OidcRoutes {
         });
     }
 
-    /** People get a page when they are refused, and programs a problem as everywhere. */
+    /** Responds to a rejection with an HTML page for browsers, and with the usual problem document otherwise. */
     private void answer(ApiRequest request, Supplier<Future<ApiResponse>> work) {
         Future<ApiResponse> reply = Future.succeededFuture().compose(begun -> work.get());
         request.answer(reply.recover(why -> {
@@ -162,7 +161,9 @@ public final class OidcRoutes {
         return provider.end(begun, state, Objects.requireNonNullElse(request.query("code"), ""), loop.wallClockMs());
     }
 
-    /** Who has left the company's groups loses at once what he has from before. Fails as the sign-in did. */
+    /**
+     * Immediately revokes the access of a user who has left the mapped groups. Fails with the original sign-in error.
+     */
     private Future<OidcProvider.Person> expel(ApiRequest request, Throwable refused) {
         OidcProvider.Person left = refused instanceof OidcProvider.Refused why ? why.person() : null;
         if (left == null) {
@@ -188,7 +189,7 @@ public final class OidcRoutes {
         ProviderAccount account = new ProviderAccount(who.issuer(), who.subject());
         long today = TimeUnit.MILLISECONDS.toDays(loop.wallClockMs());
         OidcUser person = new OidcUser(account, who.names(), today);
-        // the provider makes the user, whose name may not be the one that it says
+        // Attribute the change to the provider, because the local user name may differ from the reported one.
         return loop.accessWriter()
                 .perform(by.by(who.issuer()), change -> {
                     if (change.rights().isOpen()) {
@@ -208,7 +209,7 @@ public final class OidcRoutes {
                 }));
     }
 
-    /** What somebody can be called here whom a directory calls {@code o'neil} or {@code DOMAIN\\ann}. */
+    /** Converts a directory name such as {@code o'neil} or {@code DOMAIN\\ann} to a valid user name. */
     private static String name(String told) {
         String name = told.replaceAll("[^\\p{L}\\p{N}._@+-]+", "-").replaceFirst("^[._@+-]+", "");
         String cut = name.length() > NAME_MAX ? name.substring(0, NAME_MAX) : name;
@@ -219,7 +220,7 @@ public final class OidcRoutes {
         return cut;
     }
 
-    /** Tells people in their browser why the company's sign-in did not let them in, and what to do next. */
+    /** The HTML page that explains why an SSO sign-in failed and what to do next. */
     private static final class SignInPage {
         private static final Words ENGLISH = new Words(
                 "en",
@@ -279,13 +280,13 @@ public final class OidcRoutes {
 
         private SignInPage() {}
 
-        /** Browsers say so when they open a page; programs get a problem in JSON. */
+        /** Returns whether the request is a browser navigation. Other clients get a JSON problem document. */
         static boolean isWantedBy(HttpServerRequest request) {
             String accepted = request.getHeader("Accept");
             return accepted != null && accepted.contains("text/html");
         }
 
-        /** @param kind null if it is not the provider's matter */
+        /** @param kind the failure type, or null if the failure is unrelated to the provider */
         static ApiResponse reply(
                 HttpServerRequest request, OidcProvider.Refused.@Nullable Kind kind, ProblemException problem) {
             Words words = prefersChinese(request.getHeader("Accept-Language")) ? CHINESE : ENGLISH;
@@ -322,7 +323,7 @@ public final class OidcRoutes {
             return new ApiResponse(problem.status(), headers, Buffer.buffer(page));
         }
 
-        /** The order in which a browser names languages is that of its user. */
+        /** Browsers list languages in order of user preference. */
         private static boolean prefersChinese(@Nullable String languages) {
             for (String language : languages == null ? new String[0] : languages.split(",", 20)) {
                 String name = language.strip().toLowerCase(Locale.ROOT);

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
 
-/** Makes sure that nobody gives rights that he does not have. */
+/** Prevents callers from granting permissions that they do not have. */
 public final class PrivilegeEscalationGuard {
     private PrivilegeEscalationGuard() {}
 
@@ -20,7 +20,7 @@ public final class PrivilegeEscalationGuard {
         for (String name : roles) {
             Role role = rights.role(name);
             if (role == null || !rights.shows(visitor.who(), role)) {
-                // the same for both, so that nobody finds out which roles there are
+                // Use one message for both cases, so that role names cannot be probed.
                 throw AccessChangeException.conflict(
                         "role '" + name + "' does not exist or you cannot grant it; available roles: "
                                 + rights.roles().stream()
@@ -42,9 +42,9 @@ public final class PrivilegeEscalationGuard {
     }
 
     /**
-     * Makes sure that the visitor may do all that the role {@code admin} allows.
+     * Requires the caller to have every permission of the {@code admin} role.
      *
-     * @param why that is needed
+     * @param why the reason, for the error message
      */
     public static void requireEverything(AuthenticatedCaller visitor, AccessPolicy rights, String why) {
         for (Permission rule : Objects.requireNonNull(rights.role(Role.ADMIN)).rules()) {
@@ -59,7 +59,7 @@ public final class PrivilegeEscalationGuard {
 
     private static boolean has(AuthenticatedCaller visitor, AccessPolicy rights, Permission rule) {
         if (visitor.who().kind() == Identity.Kind.ANYBODY) {
-            return true; // the admin key makes the first user
+            return true; // The admin key creates the first user.
         }
         return rule.parts().stream()
                 .allMatch(part ->

@@ -35,7 +35,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What has happened, in one list: to lay beside an incident. Also the figures of the last hours, and who did what. */
+/** Endpoints for incident analysis: a combined event timeline, recent metrics, and the audit log. */
 public final class TimelineRoutes {
     private static final int EVENTS = 100;
     private static final int EVENTS_MAX = 1_000;
@@ -129,7 +129,7 @@ public final class TimelineRoutes {
                 .put("reason", what.order().reason());
     }
 
-    /** With the names of a few keys that the visitor may read; a release without any is left out. */
+    /** Lists releases with a few key names that the caller may read. Releases without any are omitted. */
     private static Stream<JsonObject> releases(
             AuthenticatedCaller visitor, DataTree tree, String namespace, int limit) {
         ReleaseStore releases = ReleaseStore.of(tree, namespace);
@@ -196,7 +196,7 @@ public final class TimelineRoutes {
         });
     }
 
-    /** Rules of roles have names of keys in them. */
+    /** Filters the record, because role rules contain key names. */
     private static JsonObject shown(AuthenticatedCaller visitor, AuditRecord record) {
         boolean names = record.target().startsWith("role ")
                 && !visitor.may(Action.READ, new Resource(Resource.Kind.CONFIG, ""));
@@ -204,7 +204,7 @@ public final class TimelineRoutes {
         return names ? json.put("detail", "") : json;
     }
 
-    /** What somebody may know of a record that names namespaces or keys; null for nothing. */
+    /** Returns the part of a record about namespaces or keys that the caller may see, or null. */
     private static @Nullable AuditRecord known(AuthenticatedCaller visitor, AuditRecord record) {
         String name = record.configuration();
         if (name == null) {

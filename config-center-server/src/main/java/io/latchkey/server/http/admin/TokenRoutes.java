@@ -33,7 +33,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Tokens of applications. Users make tokens of their own; administrators see and revoke all tokens. */
+/** Access token endpoints. Users create their own tokens; administrators list and revoke all tokens. */
 public record TokenRoutes(HttpLoopContext loop) {
     private static final String TOKENS = "/api/v1/access/tokens";
     private static final String APOLLO = "apollo";
@@ -60,7 +60,7 @@ public record TokenRoutes(HttpLoopContext loop) {
         return visitor.may(Action.ADMINISTER, Resource.ENSEMBLE);
     }
 
-    /** If the query names reasons to look at a token, those alone that have one of them. */
+    /** Lists tokens. If the query has filters, returns only the tokens that match at least one. */
     private void list(ApiRequest request) {
         AuthenticatedCaller visitor = request.visitor();
         boolean neverExpires = request.isTrue(TokenLife.NEVER);
@@ -103,7 +103,7 @@ public record TokenRoutes(HttpLoopContext loop) {
                 .put("expired", token.ended());
     }
 
-    /** Makes a token. Only this answer has its text; nobody can read it later. */
+    /** Creates a token. Its secret appears only in this response and cannot be retrieved later. */
     private void make(ApiRequest request) {
         JsonObject body = request.json(FIELDS);
         String name = BodyFields.text(body, "name");
@@ -153,7 +153,7 @@ public record TokenRoutes(HttpLoopContext loop) {
                 }));
     }
 
-    /** What makes the secrets with which Apollo's clients sign. */
+    /** Returns the key that derives the signing secrets of Apollo clients. */
     private ApolloKey apolloKey(boolean personal) {
         ApolloKey key = loop.config().clientsOf().apolloKey();
         if (key == null || personal) {
@@ -167,8 +167,8 @@ public record TokenRoutes(HttpLoopContext loop) {
     }
 
     /**
-     * The token with which the new one ends. What a user makes for applications goes on when he logs out, though he
-     * came by a token of his own.
+     * Returns the parent token, with which the new one ends. A user's application tokens survive logout, even if they
+     * were created with a personal token.
      */
     private static String source(AuthenticatedCaller visitor, boolean personal) {
         boolean ends = personal || visitor.who().kind() == Identity.Kind.TOKEN;
@@ -196,10 +196,10 @@ public record TokenRoutes(HttpLoopContext loop) {
     }
 
     /**
-     * How long a new token is to live, as its maker says it. One that ends with another has no later end. What a user
-     * makes for applications is his own, and not limited by the login that he uses.
+     * The requested lifetime of a new token. A token cannot outlive its parent. A user's application tokens are not
+     * limited by the login used to create them.
      *
-     * @param ms 0 if he does not say it, {@link #ENDLESS} for a token without an end
+     * @param ms 0 if unspecified, or {@link #ENDLESS} for a non-expiring token
      */
     private record TokenLife(long ms) {
         static final String FIELD = "expiresInMs";
@@ -207,15 +207,15 @@ public record TokenRoutes(HttpLoopContext loop) {
 
         private static final long ENDLESS = Long.MAX_VALUE;
         private static final long MAX_MS = TimeUnit.DAYS.toMillis(TokenLifetimePolicy.DAYS_MAX);
-        /** A wish that is so little too long is cut, since time passes between question and answer. */
+        /** A lifetime that exceeds the limit by at most this much is clamped, to allow for request latency. */
         private static final long CUT_MS = TimeUnit.MINUTES.toMillis(1);
 
         /**
          * The life that a request asks for.
          *
-         * @param personal whether the token is for its maker: then a life that is too long is cut, since
-         *     {@code latchkey login} asks for the same everywhere
-         * @throws ProblemException if nobody can have such a token here
+         * @param personal whether the token is for its creator; an excessive lifetime is then shortened, because the CLI requests the
+         *     same lifetime from every server
+         * @throws ProblemException if this server does not allow such a lifetime
          */
         static TokenLife wished(JsonObject body, TokenLifetimePolicy lives, boolean personal) {
             long ms = body.getValue(FIELD, 0) instanceof Number life ? life.longValue() : -1;
@@ -251,13 +251,13 @@ public record TokenRoutes(HttpLoopContext loop) {
             return own.expiresMs();
         }
 
-        /** Whether a token could not live longer, since the one with which it ends does so then. */
+        /** Returns whether the token's lifetime was capped by its parent's expiry. */
         static boolean isLimited(AccessPolicy rights, Token made) {
             Token own = limiting(rights, made.source());
             return own != null && own.expiresMs() == made.expiresMs();
         }
 
-        /** Null if it does not expire. */
+        /** Returns the parent token, or null if it does not expire. */
         private static @Nullable Token limiting(AccessPolicy rights, String source) {
             Token own = rights.token(source);
             return own == null || own.expiresMs() == 0 ? null : own;

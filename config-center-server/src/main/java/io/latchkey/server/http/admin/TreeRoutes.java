@@ -40,19 +40,22 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 
-/** Znodes as ZooKeeper's clients see them. What a client may not do at the client port is refused here too. */
+/** Znode endpoints, with the same view and restrictions as the client port. */
 public record TreeRoutes(HttpLoopContext loop) {
     private static final String TREE = "/api/v1/tree";
     private static final String PATH = "path";
     private static final String VERSION = "version";
     private static final String ALL = "all";
     private static final int CHILDREN_MAX = 1_000;
-    /** So many are deleted at once at most, and counted. */
+    /** The maximum number of descendants that are deleted or counted at once. */
     private static final int BELOW_MAX = 10_000;
 
     private static final String FROM = "from";
     private static final String TO = "to";
-    /** What fits into a transaction. Below {@code /config} each value is in it twice: its history keeps it too. */
+    /**
+     * The most that fits in one transaction. Under {@code /config}, each value counts twice because the history stores
+     * it too.
+     */
     private static final long COPY_BYTES_MAX = 3_100_000;
 
     private static final int BYTES_OF_ZNODE = 250;
@@ -74,10 +77,10 @@ public record TreeRoutes(HttpLoopContext loop) {
         return checked(Objects.requireNonNullElse(request.query(PATH), ZPath.ROOT));
     }
 
-    /** The path, if it is one that somebody may ask for. */
+    /** Validates a requested path and returns it. */
     static String checked(String path) {
         String problem = ZPath.problem(path);
-        // the server's own paths may be longer than a client's
+        // The server's own paths may be longer than a client's.
         if (problem != null && path.length() <= ZPath.LENGTH_MAX) {
             throw ProblemException.badName("invalid path '" + path + "': " + problem);
         }
@@ -93,12 +96,12 @@ public record TreeRoutes(HttpLoopContext loop) {
         ReadScope scope = visitor.rights().readBy(visitor.who());
         loop.noteRead(loop.latest(), Resource.path(path), scope.of(path) != Sight.NOTHING, visitor);
         if (scope.of(path) == Sight.NOTHING) {
-            request.require(Action.READ, Resource.path(path)); // tells what is missing
+            request.require(Action.READ, Resource.path(path)); // Throws an error that names the missing permission.
         }
         loop.survey(request, tree -> ApiResponse.ok(json(scope, path, there(tree, path))));
     }
 
-    /** Who watches a znode at this server; nobody for those who may not read it. */
+    /** Lists the watchers of a znode on this server. Empty for callers that may not read it. */
     private void watches(ApiRequest request) {
         String path = path(request);
         boolean seen = request.visitor().reads(path);
@@ -146,7 +149,7 @@ public record TreeRoutes(HttpLoopContext loop) {
         return ApiJson.putBytes(json, "data", whole ? node.data() : null);
     }
 
-    /** A password's hash is no answer. */
+    /** Omits password hashes. */
     private static JsonObject json(Acl acl) {
         String id = acl.id().scheme().equals("digest")
                 ? acl.id().id().replaceAll(":.*", ":…")
@@ -165,7 +168,7 @@ public record TreeRoutes(HttpLoopContext loop) {
         return letters.toString();
     }
 
-    /** What lies below a node, each behind all that lies below it; at most {@link #BELOW_MAX}. */
+    /** Returns up to {@link #BELOW_MAX} descendants, children before their parents. */
     private static List<String> below(String path, ZNode node) {
         List<String> found = new ArrayList<>();
         collect(path, node, found);
@@ -184,7 +187,7 @@ public record TreeRoutes(HttpLoopContext loop) {
         }
     }
 
-    /** What is to be changed; nobody means the root by saying nothing. */
+    /** Returns the path to modify, which never defaults to the root. */
     private static String changed(ApiRequest request) {
         if (request.query(PATH) == null) {
             throw ProblemException.badRequest("query parameter path is required, for example path=/app");
@@ -258,7 +261,7 @@ public record TreeRoutes(HttpLoopContext loop) {
         };
     }
 
-    /** Copies a znode with all that lies below it, in one transaction. */
+    /** Copies a subtree in one transaction. */
     private void copy(ApiRequest request) {
         JsonObject body = BodyFields.of(request, Set.of(FROM, TO));
         String from = checked(BodyFields.text(body, FROM));
@@ -281,7 +284,7 @@ public record TreeRoutes(HttpLoopContext loop) {
         submit(request, to, new Request.Multi(copy.steps), ApiResponse.ok(answer));
     }
 
-    /** The steps that make a copy, each node before those below it. */
+    /** Builds the steps of a copy, parents before their children. */
     private static final class Copy {
         private final ReadScope scope;
         private final List<Request> steps = new ArrayList<>();
@@ -293,7 +296,7 @@ public record TreeRoutes(HttpLoopContext loop) {
 
         void add(String from, ZNode node, String to) {
             if (node.kind() == NodeKind.EPHEMERAL) {
-                return; // it belongs to a session
+                return; // Skip znodes that belong to a session.
             }
             if (scope.of(from) != Sight.ALL) {
                 throw ProblemException.notAllowed(
@@ -301,7 +304,7 @@ public record TreeRoutes(HttpLoopContext loop) {
             }
             byte[] data = node.data();
             bytes += BYTES_OF_ZNODE + 2L * to.length() + (data == null ? 0 : 2L * data.length);
-            // before their names are listed, which for very many would hold up the loop
+            // Check before listing the names, which would stall the event loop for very many children.
             if (bytes + (long) node.childCount() * BYTES_OF_ZNODE > COPY_BYTES_MAX) {
                 throw ProblemException.tooLarge("the subtree is too large to copy to '" + to
                         + "' in one request; copy its children separately");

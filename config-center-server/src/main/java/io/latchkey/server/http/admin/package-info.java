@@ -1,6 +1,4 @@
-/**
- * Operations for those who run servers: members, health, metrics, backups, users, roles, tokens, and signing in.
- */
+/** Operator endpoints: members, health, metrics, backups, users, roles, tokens and sign-in. */
 @NullMarked
 package io.latchkey.server.http.admin;
 

@@ -43,9 +43,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** Namespaces, keys and their history. */
+/** Endpoints for namespaces, keys and their history. */
 public record ConfigRoutes(HttpLoopContext loop) {
-    /** Whether settings, drafts and gray releases go or come back with the namespace. */
+    /** The parameter that deletes or restores settings, drafts and gray releases with the namespace. */
     private static final String WITH_SETTINGS = "withSettings";
 
     static final String NAMESPACES = "/api/v1/namespaces";
@@ -55,7 +55,7 @@ public record ConfigRoutes(HttpLoopContext loop) {
     private static final String VERSION = "version";
     private static final int PAGE_KEYS = 100;
     private static final int PAGE_KEYS_MAX = 1_000;
-    /** As many as have their history kept, unless that is set otherwise. */
+    /** Equals the default number of deleted keys whose history is retained. */
     private static final int DELETED_KEYS_MAX = 10_000;
 
     public List<Endpoint> endpoints() {
@@ -87,7 +87,7 @@ public record ConfigRoutes(HttpLoopContext loop) {
                 Endpoint.read(
                         NAMESPACE + "/history/{key}", RequiredPermission.key(Action.READ), this::history, VERSION),
                 Endpoint.of(POST, NAMESPACE + "/rollback/{key}", RequiredPermission.key(Action.WRITE), this::rollback),
-                // the same operations for clients that can't put a key into the path
+                // The same operations for clients that cannot put a key in the path.
                 Endpoint.read(
                         NAMESPACE + "/value",
                         RequiredPermission.key(Action.READ),
@@ -150,7 +150,7 @@ public record ConfigRoutes(HttpLoopContext loop) {
         });
     }
 
-    /** Gray releases end then, or begin again, and so applications get other values. */
+    /** This ends or restarts gray releases, and so changes the values that applications receive. */
     private static boolean withSettings(ApiRequest request) {
         boolean wanted = request.isTrue(WITH_SETTINGS);
         if (wanted) {
@@ -168,7 +168,7 @@ public record ConfigRoutes(HttpLoopContext loop) {
             request.answer(deleteInBatches(request, write));
         } else if (withSettings) {
             loop.survey(request, tree -> {
-                removal.putAside(new ConfigTree(tree)); // or it is refused
+                removal.putAside(new ConfigTree(tree)); // Throws if the deletion is not possible.
                 return ApiResponse.ok(new JsonObject()
                         .put("name", name)
                         .put("replacesEarlier", removal.replacesEarlier(tree))
@@ -207,7 +207,7 @@ public record ConfigRoutes(HttpLoopContext loop) {
         });
     }
 
-    /** A namespace that was deleted after its keys still has their histories. */
+    /** A deleted namespace still has the histories of its keys. */
     private void listDeleted(ApiRequest request) {
         String namespace = request.namespace();
         int limit = request.query("limit", PAGE_KEYS, 1, DELETED_KEYS_MAX);
@@ -226,7 +226,7 @@ public record ConfigRoutes(HttpLoopContext loop) {
         });
     }
 
-    /** The keys of one page that the visitor may read. */
+    /** Returns one page of the keys that the caller may read. */
     private KeyIndex.Page page(AuthenticatedCaller visitor, String namespace, ZNode node, String after, int limit) {
         if (visitor.may(Action.READ, Resource.namespace(namespace))) {
             return loop.keys().page(node, after, limit);
@@ -279,7 +279,7 @@ public record ConfigRoutes(HttpLoopContext loop) {
                                 + key.namespace() + "' at that time"));
             }
             String tag = EntityTag.of(entry.newest().version());
-            // of data that were replaced, the client may have another value with the same version
+            // After a restore, the client may hold a different value with the same version.
             return EntityTag.known(known, tag) && !RestoreMarker.isIn(tree)
                     ? ApiResponse.notModified(tag)
                     : raw ? ApiResponse.value(tag, entry.value()) : ApiResponse.entry(tag, ApiJson.entry(entry));
@@ -296,7 +296,7 @@ public record ConfigRoutes(HttpLoopContext loop) {
     private static ApiResponse written(ConfigWriter.Done done, ConfigKey key) {
         boolean created = done.before().get(key) == null;
         Revision revision = newest(done.after(), key);
-        // the answer has no value, since the client that wrote it knows it
+        // The response omits the value, which the client already has.
         Map<String, String> headers = Map.of("ETag", EntityTag.of(revision.version()));
         Revision before = done.before().newest(key);
         boolean changed = before == null || before.version() != revision.version();

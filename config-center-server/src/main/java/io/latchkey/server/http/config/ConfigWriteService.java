@@ -26,18 +26,18 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Carries out the changes of the configuration that requests ask for, in the name of their senders. */
+/** Applies the configuration changes of HTTP requests on behalf of their callers. */
 record ConfigWriteService(HttpLoopContext loop) {
     private static final String CHECK = "Latchkey-Check";
-    /** Bodies up to this length are looked at on the event loop. */
+    /** Bodies up to this length are validated on the event loop. */
     private static final int SHORT_BYTES = 2_000;
 
-    /** Carries out a change and answers, with author and comment from the headers. */
+    /** Applies a change and responds, taking the author and comment from the headers. */
     void answer(ApiRequest request, ConfigWrite write, Function<ConfigWriter.Done, ApiResponse> answer) {
         answer(request, write, request.note(0), answer);
     }
 
-    /** The same with author and comment from the body, which may also override a review. */
+    /** Applies a change and responds, taking the author, comment and review bypass from the body. */
     void answer(
             ApiRequest request, JsonObject body, ConfigWrite write, Function<ConfigWriter.Done, ApiResponse> answer) {
         Note note = ReleaseBody.note(request, body);
@@ -48,18 +48,20 @@ record ConfigWriteService(HttpLoopContext loop) {
         request.answer(perform(request, write, note, answer));
     }
 
-    /** @param answer made on the loop from what was done */
+    /** @param answer builds the result from the applied change, on the event loop */
     <T> Future<T> perform(ApiRequest request, ConfigWrite write, Note note, Function<ConfigWriter.Done, T> answer) {
         loop.serving();
         String trace = TraceContext.read(request.header(TraceContext.HEADER));
         Caller caller = TraceContext.with(request.visitor().caller(), trace);
         Future<ConfigWriter.Done> done = loop.timed(new ConfigWriter(loop.view()).perform(write, note, caller));
-        // a refusal also tells something of the tree
+        // A rejection also exposes the state of the tree.
         return done.onComplete(ignored -> loop.reads().show(loop.view().tree().zxid()))
                 .map(answer);
     }
 
-    /** The same for new values, which are looked at before. Ways back go without this: what was live can come back. */
+    /**
+     * Validates and publishes new values. Rollbacks skip validation, because any value that was live may be restored.
+     */
     Future<ApiResponse> publish(
             ApiRequest request, ConfigWrite write, Note note, Function<ConfigWriter.Done, ApiResponse> answer) {
         return checked(
@@ -69,7 +71,7 @@ record ConfigWriteService(HttpLoopContext loop) {
                 answer);
     }
 
-    /** Plans the change and looks at its values, but changes nothing. */
+    /** Plans and validates the change without applying it. */
     Future<ApiResponse> rehearse(ApiRequest request, ConfigWrite write, JsonObject answer) {
         loop.serving();
         ValidatedWrite checked = new ValidatedWrite(write, request.namespace(), asked(request), true);
@@ -83,7 +85,9 @@ record ConfigWriteService(HttpLoopContext loop) {
         });
     }
 
-    /** Drafts may be unfinished, so they are never refused; the answer tells what is wrong. */
+    /**
+     * Saves a draft. Drafts may be unfinished, so validation issues are reported in the response rather than rejected.
+     */
     Future<ApiResponse> propose(
             ApiRequest request, DraftWrite.Save write, Note note, Function<ConfigWriter.Done, ApiResponse> answer) {
         return checked(
@@ -107,7 +111,7 @@ record ConfigWriteService(HttpLoopContext loop) {
                 && !(write instanceof KeyWrite edit && FormatSettings.isAnything(tree, edit.key()));
     }
 
-    /** What the request wants to happen to values that are not what their keys say. */
+    /** Returns the validation level that the request specifies. */
     private static @Nullable CheckLevel asked(ApiRequest request) {
         String word = request.header(CHECK);
         CheckLevel level = word == null ? null : CheckLevel.named(word);

@@ -43,7 +43,7 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Whether a change has arrived at the applications. */
+/** Endpoints that report whether a change has reached the applications. */
 public final class DeliveryRoutes {
     /** Request header by which the CLI declares that it supports the {@code unconfirmed} state. */
     private static final String STATES_HEADER = "Latchkey-Delivery-States";
@@ -61,7 +61,7 @@ public final class DeliveryRoutes {
         this(loop, System::nanoTime);
     }
 
-    /** @param nanoClock as {@link System#nanoTime} */
+    /** @param nanoClock a clock like {@link System#nanoTime} */
     DeliveryRoutes(HttpLoopContext loop, LongSupplier nanoClock) {
         this.loop = loop;
         this.nanoClock = nanoClock;
@@ -80,7 +80,7 @@ public final class DeliveryRoutes {
                 Endpoint.read(ConfigRoutes.NAMESPACE + "/clients", RequiredPermission.someKeys(), this::followers));
     }
 
-    /** Answers at once, unless the sender knows all of this already and wants to wait for something new. */
+    /** Responds immediately, unless the caller already has the current report and asks to wait for a change. */
     private void delivery(ApiRequest request) {
         int waitMs = request.query("waitMs", 0, 0, WAIT_MS_MAX);
         if (waitMs == 0 || !revision().equals(request.query("known"))) {
@@ -139,7 +139,7 @@ public final class DeliveryRoutes {
         return agent != null && agent.startsWith("latchkey-cli") && request.header(STATES_HEADER) == null;
     }
 
-    /** All that follow something in a namespace, and whether each is up to date. */
+    /** Lists a namespace's subscribers and whether each is up to date. */
     private void followers(ApiRequest request) {
         String namespace = request.namespace();
         loop.survey(request, tree -> {
@@ -169,7 +169,7 @@ public final class DeliveryRoutes {
 
     private JsonObject report(
             AuthenticatedCaller visitor, ConfigTree center, String namespace, List<KeyChange> changed) {
-        String known = revision(); // before the table is read, so that nothing is missed
+        String known = revision(); // Read the revision before the table, so that no update is missed.
         Map<String, KeyChange> byKey = new HashMap<>();
         changed.forEach(change -> byKey.put(change.key().key(), change));
         Change last = changed.isEmpty()
@@ -212,7 +212,7 @@ public final class DeliveryRoutes {
                 .put("clients", clients(loop, visitor, namespace, report));
     }
 
-    /** What is asked of each client. */
+    /** The values expected at each client. */
     record Asked(
             Function<ConfigSubscriber, @Nullable Change> last,
             Function<String, @Nullable KeyChange> wanted,
@@ -221,8 +221,8 @@ public final class DeliveryRoutes {
             Map<Integer, ServerStatus> servers)
             implements Wanted {
         /**
-         * @param last     change that concerns a client; null if it has none of the keys
-         * @param wanted   what is asked for of a key; null if it is not asked for
+         * @param last returns the last change that affects a client, or null if it subscribes to none of the keys
+         * @param wanted returns a key's expected value, or null if the report does not cover it
          */
         static Asked of(
                 HttpLoopContext loop,
@@ -254,7 +254,7 @@ public final class DeliveryRoutes {
             return grayValues.of(who);
         }
 
-        /** Servers of earlier releases say of their clients only that they have changes of what is published. */
+        /** Earlier releases report only their clients' acknowledgments of published changes. */
         @Override
         public long grayZxid(Known known) {
             ServerStatus server = servers.get(known.server());
@@ -290,7 +290,7 @@ public final class DeliveryRoutes {
                 : Resource.key(who.namespace(), who.prefix());
     }
 
-    /** The gray releases that count for a client, for one of its keys at least. */
+    /** Returns the gray releases that apply to at least one of the client's keys. */
     private static JsonArray numbers(List<GrayRelease> gray, ConfigSubscriber who) {
         return ApiJson.array(gray.stream().filter(release -> release.isFor(who)), release -> release.number());
     }

@@ -38,7 +38,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
-/** Values that are proposed beside those that are live. {@link ReleaseRoutes} publishes them. */
+/** Endpoints for drafts, which are proposed changes to live values. {@link ReleaseRoutes} publishes them. */
 public record DraftRoutes(HttpLoopContext loop) {
     private static final String DRAFTS = ConfigRoutes.NAMESPACE + "/drafts";
     private static final String DRAFT = DRAFTS + "/{key}";
@@ -106,7 +106,7 @@ public record DraftRoutes(HttpLoopContext loop) {
         return draft.first().isEmpty() ? json : json.put(FIRST, new JsonObject(draft.first()));
     }
 
-    /** With both values, so that people can compare them. */
+    /** Returns the draft with both the proposed and the live value, for comparison. */
     private void get(ApiRequest request) {
         ConfigKey key = request.key();
         loop.read(request, tree -> {
@@ -152,7 +152,7 @@ public record DraftRoutes(HttpLoopContext loop) {
                 }));
     }
 
-    /** To whom the draft goes first, as it is stored. */
+    /** Returns the draft's initial audience, in stored form. */
     private static String first(ApiRequest request) {
         String text = request.query(FIRST);
         if (text == null) {
@@ -170,14 +170,14 @@ public record DraftRoutes(HttpLoopContext loop) {
         return visitor.rights().person(visitor.who());
     }
 
-    /** Others than one human may have what it signs in with. */
+    /** Returns whether the caller's credential may be shared rather than belong to one person. */
     static boolean isProgram(AuthenticatedCaller visitor) {
         Identity who = visitor.who();
         return who.kind() == Identity.Kind.TOKEN
                 || (who.kind() == Identity.Kind.USER && !visitor.rights().isHuman(who.name()));
     }
 
-    /** The version that the draft must have, by the headers. */
+    /** Returns the expected draft version from the headers. */
     private static int expected(ApiRequest request) {
         Condition condition = request.condition();
         return switch (condition.kind()) {
@@ -240,7 +240,7 @@ public record DraftRoutes(HttpLoopContext loop) {
         });
     }
 
-    /** Somebody has a key open to change it, and is told who else has. Nothing of this is stored. */
+    /** Registers the caller as editing a key and returns the other editors. Nothing is persisted. */
     private void open(ApiRequest request) {
         long window = window(request);
         String key = edited(request);

@@ -7,20 +7,20 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 
-/** The frames of event streams. The id of an event is a zxid: everything up to that transaction has been told. */
+/** Encodes server-sent events. An event's ID is the zxid up to which all changes have been sent. */
 public final class EventFrames {
     private static final int RECONNECT_MS = 1_000;
 
     private EventFrames() {}
 
-    /** The beginning of a stream. */
+    /** Returns the first frame of a stream. */
     static Buffer hello() {
         return Buffer.buffer("retry: " + RECONNECT_MS + "\n: Latchkey\n\n");
     }
 
     /**
-     * All changes that one transaction made in one namespace. Only the last one has an id: a client that disconnects in
-     * between does not have the whole transaction, and must ask for it again.
+     * Encodes one transaction's changes to one namespace. Only the last event has an ID, so a client that disconnects
+     * midway requests the whole transaction again.
      */
     static Buffer changes(List<KeyChange> changes, long zxid) {
         Buffer frames = Buffer.buffer();
@@ -41,33 +41,33 @@ public final class EventFrames {
     }
 
     /**
-     * Tells the client to read everything again. From this zxid on, the stream is complete.
+     * Instructs the client to reload everything. The stream is complete from this zxid.
      *
-     * @param replaced whether other data are there now than the client has been told of
+     * @param replaced whether the data has been replaced since the client last saw it
      */
     static Buffer resync(long zxid, boolean replaced) {
         return Buffer.buffer("event: resync\nid: " + zxid + "\ndata: {\"zxid\":\"" + zxid + "\""
                 + (replaced ? ",\"replaced\":true" : "") + "}\n\n");
     }
 
-    /** The last frame of a stream whose reader is no longer allowed to read. */
+    /** Returns the last frame of a stream whose caller has lost read permission. */
     public static Buffer refused(ProblemException problem) {
         return Buffer.buffer("event: refused\ndata: ")
                 .appendBuffer(problem.toJson().toBuffer())
                 .appendString("\n\n");
     }
 
-    /** No event, but a newer id: so a client that comes back has missed fewer transactions. */
+    /** Returns a frame that only advances the ID, so that a reconnecting client has less to catch up. */
     static Buffer beat(long zxid) {
         return Buffer.buffer(": alive\nid: " + zxid + "\n\n");
     }
 
-    /** No event; only shows that the stream is alive. */
+    /** Returns a keep-alive frame. */
     public static Buffer alive() {
         return Buffer.buffer(": alive\n\n");
     }
 
-    /** No event and no id, since the server does not serve now. */
+    /** Returns a frame without an event or ID, for when the server is not serving. */
     static Buffer waiting() {
         return Buffer.buffer(": waiting for a leader\n\n");
     }

@@ -32,9 +32,7 @@ import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Server-sent events with the changes of a namespace. All other event streams are opened here too.
- */
+/** Server-sent events for the changes of a namespace. All other event streams are also opened here. */
 public record EventRoutes(SubscriptionDispatcher hub) {
     public static final String CONTENT_TYPE = "text/event-stream";
 
@@ -52,7 +50,7 @@ public record EventRoutes(SubscriptionDispatcher hub) {
                         "waitMs"));
     }
 
-    /** Counts as a stream as long as it waits. */
+    /** Handles a long poll, which counts as a stream while it waits. */
     private void changes(ApiRequest request) {
         long told = told(request.query("after"));
         int waitMs = request.query("waitMs", 0, 0, WAIT_MS_MAX);
@@ -68,8 +66,8 @@ public record EventRoutes(SubscriptionDispatcher hub) {
     }
 
     /**
-     * Answers even when the server does not serve, since a browser gives up a stream that is refused once. The
-     * namespace need not exist yet.
+     * Responds even when the server is not serving, because a browser does not retry a rejected stream. The namespace
+     * need not exist yet.
      */
     private void events(ApiRequest request) {
         String namespace = request.namespace();
@@ -96,7 +94,9 @@ public record EventRoutes(SubscriptionDispatcher hub) {
         return queue;
     }
 
-    /** The zxid that a client has; -1 if it has none yet. What is no zxid counts as one that no server knows. */
+    /**
+     * Returns the client's last zxid, or -1 if it has none. A malformed ID is treated as a zxid that no server knows.
+     */
     private static long told(@Nullable String id) {
         if (id == null || id.isBlank()) {
             return -1;
@@ -109,7 +109,7 @@ public record EventRoutes(SubscriptionDispatcher hub) {
         }
     }
 
-    /** The changes that a visitor may know; the same list if that is all of them. */
+    /** Returns the changes that the caller may see, or the same list if it may see all of them. */
     static List<KeyChange> visible(List<KeyChange> changes, AuthenticatedCaller visitor, String namespace) {
         if (visitor.may(Action.READ, Resource.namespace(namespace))) {
             return changes;
@@ -120,7 +120,10 @@ public record EventRoutes(SubscriptionDispatcher hub) {
         return seen.size() == changes.size() ? changes : seen;
     }
 
-    /** A request that is answered when a namespace changes, for clients without event streams. Loop only. */
+    /**
+     * A long poll that completes when a namespace changes, for clients without event streams. Confined to the event
+     * loop.
+     */
     private static final class ChangePoll implements FeedReader {
         /** A constant, because {@link ChangeSet#as} caches the encoding by the identity of the function. */
         private static final Function<ChangeSet, Buffer> BODY = ChangePoll::encode;
@@ -135,8 +138,8 @@ public record EventRoutes(SubscriptionDispatcher hub) {
         private long told;
 
         /**
-         * @param told  zxid up to which the client has everything; -1 if it wants to know where to begin
-         * @param waits whether it wants changes that have not happened yet
+         * @param told the zxid up to which the client is current, or -1 to request a starting point
+         * @param waits whether to wait for future changes
          */
         ChangePoll(
                 SubscriptionDispatcher hub, String namespace, AuthenticatedCaller visitor, long told, boolean waits) {
@@ -155,7 +158,7 @@ public record EventRoutes(SubscriptionDispatcher hub) {
             return answer.future();
         }
 
-        /** The time is over, or the client has gone. */
+        /** Completes the poll after a timeout or a disconnect. */
         void give() {
             answer(new JsonArray(), false, false);
         }
@@ -233,10 +236,12 @@ public record EventRoutes(SubscriptionDispatcher hub) {
 
         @Override
         public void waiting() {
-            // the client waits too
+            // The client keeps waiting.
         }
 
-        /** The answer has nothing that was not allowed when it was asked for; the next request is checked again. */
+        /**
+         * The response contains only what was permitted at the time of the request. The next request is checked again.
+         */
         @Override
         public void checkRights(DataTree tree, AccessPolicy rights) {
             give();
@@ -248,9 +253,9 @@ public record EventRoutes(SubscriptionDispatcher hub) {
         }
     }
 
-    /** The changes of one namespace as server-sent events for one client. Loop only. */
+    /** Sends one namespace's changes to one client as server-sent events. Confined to the event loop. */
     private static final class EventStream implements FeedReader {
-        /** The same object each time, so that each set of changes is encoded once. */
+        /** A constant, so that each change set is encoded once. */
         private static final Function<ChangeSet, Buffer> FRAMES = EventStream::frames;
 
         private final SubscriptionDispatcher hub;
@@ -258,10 +263,10 @@ public record EventRoutes(SubscriptionDispatcher hub) {
         private final String namespace;
         private final ChangeSubscription feed;
         private AuthenticatedCaller visitor;
-        /** A client that has no values yet reads them by itself, once it is told where the stream begins. */
+        /** A client without values reads them itself once it knows where the stream starts. */
         private boolean hasValues;
 
-        /** @param told zxid that the client resumes after, or -1 */
+        /** @param told the zxid after which the client resumes, or -1 */
         EventStream(
                 SubscriptionDispatcher hub,
                 ResponseQueue client,
@@ -286,12 +291,12 @@ public record EventRoutes(SubscriptionDispatcher hub) {
             hasValues = true;
         }
 
-        /** The client has gone. */
+        /** Called when the client disconnects. */
         void leave() {
             hub.remove(feed);
         }
 
-        /** Ends the stream if its reader is no longer allowed to read, and says why. */
+        /** Ends the stream with an error event if the caller has lost read permission. */
         @Override
         public void checkRights(DataTree tree, AccessPolicy rights) {
             Identity who = visitor.who();
@@ -306,7 +311,7 @@ public record EventRoutes(SubscriptionDispatcher hub) {
         }
 
         private void refuse(ProblemException problem) {
-            leave(); // nothing can be written after the end
+            leave(); // Nothing can be written after the end.
             client.write(EventFrames.refused(problem));
             client.end();
         }

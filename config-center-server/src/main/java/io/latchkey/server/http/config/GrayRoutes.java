@@ -41,7 +41,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Gray releases: changes that some applications get first. */
+/** Endpoints for gray releases, which deliver changes to selected instances first. */
 public record GrayRoutes(HttpLoopContext loop) {
     private static final String GRAY = ConfigRoutes.NAMESPACE + "/gray";
     private static final String ONE = GRAY + "/{number}";
@@ -88,7 +88,7 @@ public record GrayRoutes(HttpLoopContext loop) {
         });
     }
 
-    /** With the values that its applications have, and those of all others. */
+    /** Returns a gray release with both its values and the published ones. */
     private void get(ApiRequest request) {
         String namespace = request.namespace();
         int number = request.number("number", "the gray release number");
@@ -111,7 +111,7 @@ public record GrayRoutes(HttpLoopContext loop) {
         });
     }
 
-    /** What everybody else has, and who has published it. */
+    /** Returns the published value and its author. */
     private static JsonObject published(ConfigTree.@Nullable Entry live) {
         return live == null
                 ? ApiJson.value(null).put("version", 0)
@@ -122,7 +122,7 @@ public record GrayRoutes(HttpLoopContext loop) {
                         .put("timeMs", live.newest().timeMs());
     }
 
-    /** With the version by which a change of the audience says what it replaces. */
+    /** Includes the version used for conditional updates of the audience. */
     private JsonObject versioned(DataTree tree, AuthenticatedCaller visitor, String namespace, GrayRelease release) {
         return json(visitor, namespace, release)
                 .put(VERSION, GrayReleaseStore.version(tree, namespace, release.number()));
@@ -152,7 +152,7 @@ public record GrayRoutes(HttpLoopContext loop) {
                 .put("clients", DeliveryRoutes.clients(loop, visitor, namespace, report));
     }
 
-    /** What has become of it at those who should have it. */
+    /** Returns the delivery status at the selected clients. */
     private DeliveryReport report(String namespace, GrayRelease release) {
         Map<String, KeyChange> items = new HashMap<>();
         release.items().forEach(item -> items.put(item.key().key(), release.change(item)));
@@ -202,7 +202,7 @@ public record GrayRoutes(HttpLoopContext loop) {
         }));
     }
 
-    /** The version from which somebody has made a value, 0 if there was none. */
+    /** Returns the version on which a value is based, or 0 if there was none. */
     private static int seen(Condition condition) {
         return switch (condition.kind()) {
             case ABSENT -> 0;
@@ -211,14 +211,14 @@ public record GrayRoutes(HttpLoopContext loop) {
         };
     }
 
-    /** The one that this change has started. */
+    /** Returns the gray release that this change started. */
     static GrayRelease newest(ConfigWriter.Done done, String namespace) {
         return GrayReleaseStore.read(done.after().tree(), namespace).stream()
                 .max(Comparator.comparingInt(GrayRelease::number))
                 .orElseThrow();
     }
 
-    /** To whom a draft goes first, as it is stored. */
+    /** Returns a draft's initial audience, in stored form. */
     static String first(JsonObject wish) {
         BodyFields.checkFields(wish, OF_FIRST);
         int priority = BodyFields.number(wish, PRIORITY, 0, PRIORITY_MAX, 0);

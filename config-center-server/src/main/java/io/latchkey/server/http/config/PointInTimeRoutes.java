@@ -21,7 +21,7 @@ import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** All values below a prefix in one answer, as they are or as they were. */
+/** Returns all values under a prefix in one response, either current or at a point in time. */
 public record PointInTimeRoutes(HttpLoopContext loop) {
     static final String AT = "at";
     private static final String PARTLY = "partly";
@@ -41,7 +41,7 @@ public record PointInTimeRoutes(HttpLoopContext loop) {
                 PARTLY));
     }
 
-    /** @throws ProblemException if it is no moment in the past */
+    /** @throws ProblemException if the parameter is not a time in the past */
     static Moment moment(HttpLoopContext loop, String text) {
         Moment moment = BodyFields.parsed(() -> Moment.parse(text));
         if (moment instanceof Moment.AtTime at && at.timeMs() > loop.wallClockMs()) {
@@ -50,7 +50,7 @@ public record PointInTimeRoutes(HttpLoopContext loop) {
         return moment;
     }
 
-    /** The moment that a request asks for; null for now. */
+    /** Returns the requested point in time, or null for the present. */
     static @Nullable Moment moment(HttpLoopContext loop, ApiRequest request) {
         String text = request.query(AT);
         return text == null ? null : moment(loop, text);
@@ -82,7 +82,7 @@ public record PointInTimeRoutes(HttpLoopContext loop) {
                 }
                 bytes += entry.value().length;
                 if (entries.size() == limit || (bytes > bytesMax && !entries.isEmpty())) {
-                    // it would be too long, so it says how to go on
+                    // The response would be too large, so return a cursor.
                     answer.put("next", last);
                     break;
                 }
@@ -102,8 +102,8 @@ public record PointInTimeRoutes(HttpLoopContext loop) {
     }
 
     /**
-     * @param keys sorted
-     * @param unknown keys of which the history no longer tells
+     * @param keys the sorted keys
+     * @param unknown the keys that the history no longer covers
      */
     private record Source(
             Iterable<String> keys, List<String> unknown, Function<ConfigKey, ConfigTree.@Nullable Entry> entry) {}

@@ -27,7 +27,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the bodies of requests that publish or restore several keys. */
+/** Parses the bodies of requests that publish or restore several keys. */
 final class ReleaseBody {
     static final String AUTHOR = "author";
     static final String COMMENT = "comment";
@@ -38,17 +38,17 @@ final class ReleaseBody {
     static final String VERSIONS = "versions";
     private static final Set<String> OF_RELEASE = Set.of(AUTHOR, COMMENT, "changes", DRAFTS, OVERRIDE, DRY_RUN);
     private static final Set<String> OF_CHANGE = Set.of("key", "value", "valueBase64", "delete", "ifVersion");
-    /** Of one value by itself. */
+    /** The maximum size of a single value. */
     static final int VALUE_BYTES_MAX = 1_000_000;
 
     private ReleaseBody() {}
 
-    /** Throws unless the sender may change a key. */
+    /** Returns a check that throws unless the caller may change a key. */
     static Consumer<ConfigKey> allowed(ApiRequest request) {
         return key -> request.require(Action.WRITE, Resource.key(key.namespace(), key.key()));
     }
 
-    /** Author and comment of the body, otherwise of the headers. */
+    /** Returns the author and comment from the body, or else from the headers. */
     static Note note(ApiRequest request, JsonObject body) {
         if (!body.containsKey(AUTHOR) && !body.containsKey(COMMENT)) {
             return request.note(0);
@@ -57,13 +57,13 @@ final class ReleaseBody {
                 ApiRequest.note(BodyFields.text(body, AUTHOR, ""), BodyFields.text(body, COMMENT, ""), 0));
     }
 
-    /** Bytes of author and comment. */
+    /** Returns the size of the author and comment, in bytes. */
     static int bytes(Note note) {
         return (note.author() + note.comment()).getBytes(StandardCharsets.UTF_8).length;
     }
 
     /**
-     * The change that a release is to make.
+     * Parses the change that a release makes.
      *
      * @param allowed throws unless the key may be changed
      */
@@ -91,7 +91,7 @@ final class ReleaseBody {
         return new DraftWrite.Publish(namespace, List.copyOf(seen.values()), noteBytes, overrides(body), allowed);
     }
 
-    /** A draft by its key, or with the version that the sender has looked at. */
+    /** Parses a draft reference: a key, optionally with the version that the caller reviewed. */
     private static Seen draft(String namespace, Object given) {
         if (!(given instanceof JsonObject json)) {
             return new Seen(key(namespace, String.valueOf(given)), Seen.ANY);
@@ -100,12 +100,12 @@ final class ReleaseBody {
         return new Seen(key(namespace, BodyFields.text(json, "key")), BodyFields.seen(json));
     }
 
-    /** Whether the change is to be made without the review that the namespace asks for. */
+    /** Returns whether the request bypasses the namespace's review requirement. */
     static boolean overrides(JsonObject body) {
         return BodyFields.isTrue(body, OVERRIDE);
     }
 
-    /** By key, the versions that somebody has seen before he replaces them; 0 for none. */
+    /** Returns the expected version of each key, with 0 for an absent key. */
     static Map<String, Integer> versions(JsonObject body) {
         if (!(body.getValue(VERSIONS, new JsonObject()) instanceof JsonObject given)) {
             throw ProblemException.badRequest("\"versions\" must be an object, for example {\"pool.max\": 7}");
@@ -161,7 +161,7 @@ final class ReleaseBody {
         return key;
     }
 
-    /** Null if the key is to be deleted. */
+    /** Returns null if the key is to be deleted. */
     private static byte @Nullable [] value(ConfigKey key, JsonObject json) {
         boolean delete = BodyFields.isTrue(json, "delete");
         int given = (json.containsKey("value") ? 1 : 0) + (json.containsKey("valueBase64") ? 1 : 0) + (delete ? 1 : 0);

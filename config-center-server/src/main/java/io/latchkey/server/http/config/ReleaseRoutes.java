@@ -36,7 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Releases: what was changed together in a namespace. */
+/** Endpoints for releases, which are atomic changes to a namespace. */
 public record ReleaseRoutes(HttpLoopContext loop) {
     private static final String RELEASES = ConfigRoutes.NAMESPACE + "/releases";
     private static final String RELEASE = RELEASES + "/{release}";
@@ -91,7 +91,7 @@ public record ReleaseRoutes(HttpLoopContext loop) {
         });
     }
 
-    /** Reads the body elsewhere, since it may be long. */
+    /** Parses the body off the event loop, because it may be large. */
     private void publish(ApiRequest request) {
         String namespace = request.namespace();
         loop.serving();
@@ -119,7 +119,7 @@ public record ReleaseRoutes(HttpLoopContext loop) {
                                         done -> published(request, namespace, done))));
     }
 
-    /** The release that was made, or the gray release that was started. */
+    /** Returns the release that was created or the gray release that was started. */
     private static ApiResponse published(ApiRequest request, String namespace, ConfigWriter.Done done) {
         long zxid = done.after().tree().zxid();
         if (done.before().tree().zxid() == zxid
@@ -136,7 +136,7 @@ public record ReleaseRoutes(HttpLoopContext loop) {
         return new JsonObject().put("namespace", namespace).put("changed", 0);
     }
 
-    /** The same change, past the review of the namespace if the body asks for that. */
+    /** Wraps the change to bypass review if the body requests it. */
     static ConfigWrite overriding(ApiRequest request, JsonObject body, ConfigWrite write, Note note) {
         if (!ReleaseBody.overrides(body)) {
             return write;
@@ -149,7 +149,7 @@ public record ReleaseRoutes(HttpLoopContext loop) {
         return new ReviewBypassWrite(write, namespace, request.visitor().provenance(), note.comment());
     }
 
-    /** The release that was made; if all was as wished already, there is none. */
+    /** Returns the release that was created. There is none if nothing changed. */
     static ApiResponse released(ApiRequest request, String namespace, ConfigWriter.Done done) {
         ReleaseStore releases = ReleaseStore.of(done.after().tree(), namespace);
         Release newest = releases.get(releases.newest());
@@ -210,11 +210,11 @@ public record ReleaseRoutes(HttpLoopContext loop) {
         new ConfigWriteService(loop).answer(request, body, write, done -> rolledBack(request, done, splitter));
     }
 
-    /** The JSON form of releases: each reader sees only the keys that he may read. */
+    /** The JSON form of releases, limited to the keys that the caller may read. */
     private record ReleaseJson(ConfigTree center, String namespace, AuthenticatedCaller visitor) {
         private static final int KEYS_IN_LIST = 20;
 
-        /** Whether there is something in it that the visitor may read. */
+        /** Returns whether the caller may read any part of the release. */
         boolean isShown(Release release) {
             return release.items().stream().anyMatch(this::isShown);
         }
@@ -227,14 +227,14 @@ public record ReleaseRoutes(HttpLoopContext loop) {
             return release.items().stream().filter(this::isShown).toList();
         }
 
-        /** The first keys alone; {@code changed} tells how many there are. */
+        /** Lists only the first keys; {@code changed} gives the total. */
         JsonObject summary(Release release) {
             List<Release.Item> items = shown(release);
             JsonArray keys = ApiJson.array(items.stream().limit(KEYS_IN_LIST), item -> change(item));
             return head(release, items.size()).put("changes", keys);
         }
 
-        /** With the values before and after. */
+        /** Includes the values before and after. */
         JsonObject whole(Release release) {
             List<Release.Item> items = shown(release);
             JsonArray keys = ApiJson.array(
@@ -266,7 +266,7 @@ public record ReleaseRoutes(HttpLoopContext loop) {
                     .put("kind", item.deleted() ? "DELETE" : "PUT");
         }
 
-        /** {@code kept} is false if the history has lost the value. */
+        /** {@code kept} is false if the value has been evicted from the history. */
         private JsonObject value(Release.Item item, int version, boolean absent) {
             KeyChange stored = center.revision(new ConfigKey(namespace, item.key()), version);
             JsonObject json = new JsonObject().put("version", version).put("kept", absent || stored != null);

@@ -20,14 +20,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 
-/** Finds keys of all namespaces by words. */
+/** Searches the keys of all namespaces. */
 public final class SearchRoutes {
     private static final int QUERY_MAX = 500;
     private static final int RESULTS = 50;
     private static final int RESULTS_MAX = 1_000;
-    /** Then the answer says how to go on, and the worker is free for others. */
+    /** The time limit, after which the response returns a cursor and the worker is released. */
     private static final long NANOS_MAX = TimeUnit.SECONDS.toNanos(1);
-    /** Of this event loop, at a time. */
+    /** The maximum number of concurrent searches per event loop. */
     private static final int SEARCHES_MAX = 2;
 
     private final HttpLoopContext loop;
@@ -38,7 +38,7 @@ public final class SearchRoutes {
         this(loop, System::nanoTime);
     }
 
-    /** @param nanoClock as {@link System#nanoTime} */
+    /** @param nanoClock a clock like {@link System#nanoTime} */
     SearchRoutes(HttpLoopContext loop, LongSupplier nanoClock) {
         this.loop = loop;
         this.nanoClock = nanoClock;

@@ -30,8 +30,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the people of a namespace have decided about it: its description, reviews, how much history is kept, what its
- * keys hold, and what happens to other values.
+ * Endpoints for namespace settings: description, review, history retention, declared formats and the validation level.
  */
 public record SettingsRoutes(HttpLoopContext loop) {
     private static final String SETTINGS = ConfigRoutes.NAMESPACE + "/settings";
@@ -68,7 +67,7 @@ public record SettingsRoutes(HttpLoopContext loop) {
         loop.read(request, tree -> ApiResponse.ok(json(request, ConfigRoutes.center(tree, namespace))));
     }
 
-    /** With the version by which a change says what it replaces, and why there are reviews if others ask for them. */
+    /** Includes the version for conditional updates, and the namespace that imposes review if it is a different one. */
     private static JsonObject json(ApiRequest request, ConfigTree center) {
         String namespace = request.namespace();
         JsonObject json = NamespaceSettings.of(center.tree(), namespace)
@@ -82,7 +81,7 @@ public record SettingsRoutes(HttpLoopContext loop) {
         return json.put(BECAUSE_OF, known ? because : "another namespace");
     }
 
-    /** What the body leaves out gets its default, except for reviews, which nobody ends in passing. */
+    /** Omitted fields are reset to their defaults, except for review, which must not be disabled by accident. */
     private void set(ApiRequest request) {
         JsonObject body = request.json(FIELDS);
         String description = BodyFields.text(body, "description", "");
@@ -133,7 +132,7 @@ public record SettingsRoutes(HttpLoopContext loop) {
         return body.getValue(field) == null ? null : BodyFields.isTrue(body, field);
     }
 
-    // ---- formats
+    // Formats.
 
     private void getFormats(ApiRequest request) {
         String namespace = request.namespace();

@@ -1,6 +1,4 @@
-/**
- * Operations on namespaces and keys, and event streams of their changes.
- */
+/** Endpoints for namespaces and keys, and event streams of their changes. */
 @NullMarked
 package io.latchkey.server.http.config;
 

@@ -20,7 +20,7 @@ import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Set;
 
-/** Takes locks away from their holders, and shows who has done that. */
+/** Endpoints that force-release locks and list past forced releases. */
 public record ForcedReleaseRoutes(HttpLoopContext loop) {
     private static final String ADDRESS = "/api/v1/locks/forced-releases";
     private static final String LIMIT = "limit";
@@ -75,7 +75,9 @@ public record ForcedReleaseRoutes(HttpLoopContext loop) {
                 reason);
     }
 
-    /** The name of who takes the lock away. It is required, since the holder may want to ask this person. */
+    /**
+     * Returns the name of the person forcing the release. It is required, because the holder may need to contact them.
+     */
     private static String author(ApiRequest request) {
         String author = request.note(0).author().strip();
         if (author.isEmpty()) {

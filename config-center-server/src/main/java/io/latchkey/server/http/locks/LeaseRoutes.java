@@ -34,13 +34,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Makes leases, keeps them alive, shows them, ends them. */
+/** Endpoints that create, renew, show and end leases. */
 public record LeaseRoutes(HttpLoopContext loop) {
     private static final String LEASES = "/api/v1/leases";
     private static final String LEASE = LEASES + "/{lease}";
     private static final Set<String> FIELDS = Set.of("ttlMs");
     private static final int LOCKS_MAX = 1_000;
-    /** Ids are random, so two are the same only in one of 10^16 cases. */
+    /** IDs are random, so the chance of a collision is 1 in 10^16. */
     private static final int TRIES_MAX = 3;
 
     public List<Endpoint> endpoints() {
@@ -83,9 +83,9 @@ public record LeaseRoutes(HttpLoopContext loop) {
     }
 
     /**
-     * Keeps a lease alive, without a transaction. The answer waits until the leader has confirmed that it still leads:
-     * so a client whose server is cut off is not told that its locks are safe. The answer has all locks of the lease,
-     * so the client sees if one was taken away.
+     * Renews a lease without a transaction. The response waits until the leader has confirmed its leadership, so a
+     * partitioned server never reports that locks are safe. It lists all of the lease's locks, so that the client can
+     * detect a forced release.
      */
     private void keepAlive(ApiRequest request) {
         LeaseCredentials lease = request.lease();
@@ -143,7 +143,7 @@ public record LeaseRoutes(HttpLoopContext loop) {
         return locks;
     }
 
-    /** The JSON form of an entry, and of the lock that it belongs to. */
+    /** Returns the JSON form of a queue entry and its lock. */
     static JsonObject lock(String entryPath, ZNode node) {
         String queue = ZPath.parent(entryPath);
         return LockViewRoutes.entry(LockInspector.entry(ZPath.name(entryPath), node))
@@ -152,21 +152,23 @@ public record LeaseRoutes(HttpLoopContext loop) {
     }
 
     /**
-     * The sessions behind leases. They belong to no server: each server checks the password against its tree and
-     * submits in the session's name. So a client can change to another server at any time. Loop only.
+     * The sessions that back leases. They are not tied to a server: each server verifies the password against its own
+     * tree and submits on the session's behalf, so a client can switch servers at any time. Confined to the event loop.
      */
     record LeaseSessions(HttpLoopContext loop) {
         /**
-         * How often to try again because the session has moved. It moves only when a client of ZooKeeper's protocol
-         * takes it up.
+         * The maximum number of retries after a session move, which happens only if a ZooKeeper client takes the
+         * session over.
          */
         private static final int MOVES_MAX = 3;
 
-        /** The session of a lease; fails with {@link ProblemException#leaseGone} if it has ended. Mostly completes at once. */
+        /**
+         * Finds a lease's session, usually immediately. Fails with {@link ProblemException#leaseGone} if it has ended.
+         */
         Future<Session> find(LeaseCredentials lease) {
             loop.serving();
             Session session = lease.in(loop.view().tree());
-            // this server may lag behind the one that has made the session
+            // This server may lag behind the one that created the session.
             return session != null
                     ? Future.succeededFuture(session)
                     : loop.timed(loop.view().sync()).map(tree -> in(lease, tree));
@@ -180,12 +182,15 @@ public record LeaseRoutes(HttpLoopContext loop) {
             return session;
         }
 
-        /** Tells the leader that the session is alive. */
+        /** Reports a session heartbeat to the leader. */
         void touch(Session session) {
             loop.engine().touch(new long[] {session.id()});
         }
 
-        /** As {@link io.latchkey.server.replica.LocalTreeView#submit}; fails with {@link ProblemException#leaseGone} too. */
+        /**
+         * Like {@link io.latchkey.server.replica.LocalTreeView#submit}, but also fails with {@link
+         * ProblemException#leaseGone}.
+         */
         Future<Committed> submit(Session session, Request request) {
             return submit(session, request, 0);
         }

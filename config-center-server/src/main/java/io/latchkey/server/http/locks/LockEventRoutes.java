@@ -26,17 +26,16 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells of locks by server-sent events. It sends all present deadlocks, at the beginning and whenever they change. Of
- * other changes it only tells that there was one. A client that reads too slowly is told the newest state only. Loop
- * only.
+ * Server-sent events for locks. Sends the current deadlocks at the start and whenever they change, and only a
+ * notification for other changes. A slow client receives only the latest state. Confined to the event loop.
  */
 public final class LockEventRoutes {
-    /** As often as {@link io.latchkey.server.lock.LockMonitor} looks. */
+    /** Matches the check interval of {@link io.latchkey.server.lock.LockMonitor}. */
     private static final long LOOK_MS = 250;
 
     private final HttpLoopContext loop;
     private final EventRoutes streams;
-    /** What each client has been told, and how many looks ago. */
+    /** What each client was last sent, and how many polls ago. */
     private final Map<ResponseQueue, Told> told = new HashMap<>();
 
     private @Nullable Long timer;

@@ -31,16 +31,16 @@ import java.util.UUID;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Takes locks and gives them back, in the name of a lease; or leads, and resigns. */
+/** Endpoints that acquire and release locks, or campaign and resign in elections, on behalf of a lease. */
 public record LockRoutes(HttpLoopContext loop, QueueKind kind) {
     private static final Set<String> RELEASE_FIELDS = Set.of("lease", "token");
-    /** A client may wait for this part of the time after which its silent connection would be closed. */
+    /** A client may wait for this fraction of the connection's idle timeout. */
     private static final int WAIT_SHARE = 6;
 
     public List<Endpoint> endpoints() {
         String rest = "/{" + kind.parameter + "}";
         return List.of(
-                // first, since Vert.x takes /acquire/* for /acquire too
+                // Register these first, because Vert.x also matches /acquire against /acquire/*.
                 Endpoint.of(POST, kind.taking, kind.need(), this::acquire, kind.parameter),
                 Endpoint.of(POST, kind.givingBack, kind.need(), this::release, kind.parameter)
                         .asEssential(),
@@ -73,7 +73,7 @@ public record LockRoutes(HttpLoopContext loop, QueueKind kind) {
                 new LeaseSessions(loop).find(lease).compose(session -> release(session, kind.path(name), token)));
     }
 
-    /** The token of the hold that a request is about. */
+    /** Returns the fencing token in the request body. */
     static long token(JsonObject body) {
         try {
             long token = Long.parseLong(BodyFields.text(body, "token"));
@@ -81,7 +81,7 @@ public record LockRoutes(HttpLoopContext loop, QueueKind kind) {
                 return token;
             }
         } catch (NumberFormatException e) {
-            // no number: the problem is told below
+            // Not a number; reported below.
         }
         throw ProblemException.badRequest(
                 "\"token\" must be the fencing token as a string, for example \"4294967298\"");
@@ -92,7 +92,7 @@ public record LockRoutes(HttpLoopContext loop, QueueKind kind) {
         if (entry != null) {
             return delete(session, entry);
         }
-        // this server may lag behind the one that has granted the lock
+        // This server may lag behind the one that granted the lock.
         return loop.timed(loop.view().sync()).compose(tree -> {
             String there = entry(tree, session, queue, token);
             if (there != null) {
@@ -107,12 +107,12 @@ public record LockRoutes(HttpLoopContext loop, QueueKind kind) {
         });
     }
 
-    /** Deletes an entry. Names of entries are never used again, so this can't delete another one. */
+    /** Deletes a queue entry. Entry names are never reused, so this cannot delete a different one. */
     private Future<ApiResponse> delete(Session session, String entry) {
         return loop.timed(new LeaseSessions(loop).submit(session, new Request.Delete(entry, Request.ANY_VERSION)))
                 .map(committed -> {
                     loop.reads().show(committed.zxid());
-                    // an earlier request, whose answer was lost, may have given the lock back
+                    // An earlier request, whose response was lost, may have released the lock.
                     return released(!PendingLockRequest.failed(committed));
                 });
     }
@@ -121,7 +121,7 @@ public record LockRoutes(HttpLoopContext loop, QueueKind kind) {
         return ApiResponse.ok(new JsonObject().put("released", now));
     }
 
-    /** The entry in that queue that belongs to this lease and has this token. */
+    /** Returns the lease's entry with this fencing token in the queue. */
     private static @Nullable String entry(DataTree tree, Session session, String queue, long token) {
         for (String path : tree.ephemerals(session.id())) {
             ZNode node = tree.node(path);
@@ -132,7 +132,7 @@ public record LockRoutes(HttpLoopContext loop, QueueKind kind) {
         return null;
     }
 
-    /** Whether the lease holds the lock with another token, or another lease holds it with this one. */
+    /** Returns whether the lease holds the lock with a different token, or a different lease holds it with this one. */
     private static boolean isAnothers(DataTree tree, Session session, String queue, long token) {
         ZNode parent = tree.node(queue);
         Collection<String> names = parent == null ? List.of() : parent.childNames();
@@ -146,12 +146,12 @@ public record LockRoutes(HttpLoopContext loop, QueueKind kind) {
     }
 
     /**
-     * Which lock a client wants, and how.
+     * The parameters of a lock request.
      *
-     * @param name of the lock
-     * @param entry the entry to make in the queue of the lock
-     * @param repeated whether an earlier request of the same attempt may have made the entry
-     * @param waitMs how long to wait for it; 0 for not at all
+     * @param name the lock name
+     * @param entry the entry to create in the lock's queue
+     * @param repeated whether an earlier request of the same attempt may have created the entry
+     * @param waitMs how long to wait, or 0 not to wait
      */
     static record LockParameters(String name, Request.NewEntry entry, boolean repeated, int waitMs) {
         private static final int OWNER_BYTES_MAX = 200;
@@ -177,8 +177,8 @@ public record LockRoutes(HttpLoopContext loop, QueueKind kind) {
         }
 
         /**
-         * A UUID of version 8, as the lock client uses it. It tells others that the owner of this entry does not notice
-         * when somebody asks for the lock back.
+         * Returns a version 8 UUID, as the lock client uses. It signals that the entry's owner does not observe
+         * revocation requests.
          */
         private static UUID uuid(@Nullable String attempt) {
             UUID random = UUID.randomUUID();
@@ -193,17 +193,17 @@ public record LockRoutes(HttpLoopContext loop, QueueKind kind) {
         }
     }
 
-    /** What a queue is for. An election is a lock whose holder leads. */
+    /** The purpose of a queue. An election is a lock whose holder is the leader. */
     public enum QueueKind {
         LOCK("/api/v1/locks/acquire", "/api/v1/locks/release", ApiRequest.LOCK, LockInspector.LOCKS),
         ELECTION(
                 "/api/v1/elections/campaign", "/api/v1/elections/resign", ApiRequest.ELECTION, LockInspector.ELECTIONS);
 
-        /** The address of the operation that takes a place in the queue. */
+        /** The path of the operation that joins the queue. */
         final String taking;
 
         final String givingBack;
-        /** What addresses call the name, as a part of the path or in the query. */
+        /** The name of the path or query parameter that identifies the queue. */
         final String parameter;
 
         private final String root;
@@ -215,7 +215,7 @@ public record LockRoutes(HttpLoopContext loop, QueueKind kind) {
             this.root = root;
         }
 
-        /** The node whose children are the queue. */
+        /** Returns the parent znode of the queue's entries. */
         String path(String name) {
             return root + name;
         }

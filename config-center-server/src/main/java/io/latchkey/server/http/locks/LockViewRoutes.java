@@ -25,7 +25,7 @@ import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Shows locks: who holds them, who waits. */
+/** Endpoints that show the holders and waiters of locks. */
 public record LockViewRoutes(HttpLoopContext loop) {
     private static final String PATH = "path";
     private static final String ORDER = "order";
@@ -36,7 +36,7 @@ public record LockViewRoutes(HttpLoopContext loop) {
     private static final int LOCKS_MAX = 1_000;
     private static final int ENTRIES_EACH = 100;
     private static final int ENTRIES_MAX = 1_000;
-    /** For all locks together, so that an answer has at most some MB. */
+    /** The limit across all locks, which keeps a response to a few MB. */
     private static final int ENTRIES_ALL_MAX = 100_000;
 
     public List<Endpoint> endpoints() {
@@ -93,7 +93,7 @@ public record LockViewRoutes(HttpLoopContext loop) {
         return answer(found.queues(), found.total(), found.complete());
     }
 
-    /** A lock that nobody holds or waits for does not exist: it is not in the tree. */
+    /** A lock without holders or waiters is not in the tree and is reported as not found. */
     private JsonObject one(DataTree tree, String path, int entriesMax) {
         LockQueue queue = LockInspector.at(tree, path, entriesMax);
         List<LockQueue> queues = queue == null ? List.of() : List.of(queue);

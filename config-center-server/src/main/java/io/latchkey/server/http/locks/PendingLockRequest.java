@@ -32,20 +32,20 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One request for a lock. It ends when its entry in the queue is granted, or removed again. Loop only.
+ * One lock request, which ends when its queue entry is granted or removed. Confined to the event loop.
  *
- * <p>The entry belongs to the <em>attempt</em>, which may have several requests. A later request of the same attempt,
- * here or at another server, finds the entry and takes it over by writing to it. A request removes the entry only in
- * the version that it knows. So it can't take the entry from a client that has come back.
+ * <p>The entry belongs to the <em>attempt</em>, which may span several requests. A later request of the same attempt,
+ * on any server, finds the entry and takes it over by writing to it. A request deletes the entry only at the version it
+ * knows, so it cannot remove the entry of a client that has reconnected.
  */
 public final class PendingLockRequest {
-    /** How long an entry is kept after its client has hung up, since the client may come back. */
+    /** How long an entry is kept after its client disconnects, in case it reconnects. */
     public static final int KEPT_MS = 5_000;
 
     private static final int KEEP_ALIVE_SHARE = 4;
     private static final int RETRY_MS = 1_000;
     private static final int ROUNDS_MAX = 3;
-    /** Version of an entry that no other request has taken over. */
+    /** The version of an entry that no other request has taken over. */
     private static final int UNTOUCHED = 0;
 
     private static final byte[] ASKED_BACK = "__REVOKE__".getBytes(StandardCharsets.UTF_8);
@@ -58,7 +58,7 @@ public final class PendingLockRequest {
     private final Promise<Void> hungUp = Promise.promise();
     private boolean answered;
 
-    /** An entry in the queue, in the version that this request knows. */
+    /** A queue entry at the version known to this request. */
     private record Entry(String path, int version) {}
 
     PendingLockRequest(HttpLoopContext loop, LockRoutes.LockParameters wanted, ApiRequest request) {
@@ -69,7 +69,7 @@ public final class PendingLockRequest {
         this.vertx = request.context().vertx();
     }
 
-    /** Begins, and answers the request later. When all is done, there is room for another wait. */
+    /** Starts the request and responds asynchronously. The wait slot is released when all work is done. */
     void start(LeaseCredentials lease) {
         RequestLimiter.onClose(request.context(), hungUp::tryComplete);
         sessions.find(lease)
@@ -91,7 +91,7 @@ public final class PendingLockRequest {
                 .onComplete(done -> vertx.cancelTimer(timer));
     }
 
-    /** Keeps the lease alive as long as its client waits for the answer. */
+    /** Keeps the lease alive while its client waits for the response. */
     private void keepAlive(Session session) {
         if (!answered && !hasHungUp()) {
             sessions.touch(session);
@@ -103,9 +103,9 @@ public final class PendingLockRequest {
         request.answer(reply);
     }
 
-    // ---- an entry
+    // Creating the entry.
 
-    /** If the client does not want to wait and the lock is held, no transaction is spent on it. */
+    /** Avoids a transaction if the lock is held and the client does not want to wait. */
     private Future<Entry> look(Session session) {
         if (wanted.waitMs() > 0 || !wouldFail(session, loop.view().tree())) {
             return enter(session, 1);
@@ -142,14 +142,14 @@ public final class PendingLockRequest {
         });
     }
 
-    /** Makes the node of all queues of this kind, as clients in Java do. It may be there by now, and that is fine. */
+    /** Creates the root of this kind of queue, as the Java client does. It is not an error if it already exists. */
     private Future<Committed> makeRoot(Session session) {
         String queue = wanted.entry().queue();
         String root = queue.substring(0, queue.indexOf('/', 1));
         return sessions.submit(session, new Request.Create(root, null, Acl.OPEN, CreateMode.PERSISTENT));
     }
 
-    /** Takes over an entry that an earlier request of the attempt has made, and may be about to give up. */
+    /** Takes over an entry that an earlier request of the attempt created and may be about to abandon. */
     private Future<Entry> takeOver(Session session, String path, int round) {
         Request write = new Request.SetData(path, wanted.entry().data(), Request.ANY_VERSION);
         return sessions.submit(session, write)
@@ -175,14 +175,14 @@ public final class PendingLockRequest {
         };
     }
 
-    /** Whether an entry may have been made, or may still be made. */
+    /** Returns whether the entry may have been created, or may still be. */
     private static boolean isUnknown(Throwable failure) {
         return failure instanceof TimeoutException || (failure instanceof NotServingException n && n.outcomeUnknown());
     }
 
     /**
-     * There may be an entry that the client was not told of. The client has some time to come back for it; then it is
-     * removed.
+     * Handles an entry that may exist without the client's knowledge. It is deleted unless the client returns for it in
+     * time.
      */
     private Future<Void> forget(Session session) {
         Promise<Void> gone = Promise.promise();
@@ -205,16 +205,16 @@ public final class PendingLockRequest {
                 .onFailure(failure -> vertx.setTimer(RETRY_MS, fired -> withdrawUntold(session, gone)));
     }
 
-    // ---- the wait
+    // Waiting for the lock.
 
-    /** Waits for the lock, and completes when nothing is left to be done. */
+    /** Waits for the lock, and completes when no work remains. */
     private Future<Void> decide(Session session, Entry entry) {
         Promise<Void> turn = Promise.promise();
         Future<Void> decided = loop.reads().until(() -> !isQueued(entry));
         decided.onSuccess(ignored -> turn.tryComplete());
         hungUp.future().onSuccess(ignored -> turn.tryComplete());
         long timer = vertx.setTimer(Math.max(1, wanted.waitMs()), fired -> turn.tryComplete());
-        // a lock that is granted counts, even if the time is over as well
+        // A granted lock wins over a simultaneous timeout.
         return turn.future().compose(ignored -> {
             vertx.cancelTimer(timer);
             loop.reads().forget(decided);
@@ -251,7 +251,7 @@ public final class PendingLockRequest {
         return Future.succeededFuture();
     }
 
-    /** The client is told that it has nothing, so its entry must be removed first. */
+    /** Deletes the entry before reporting that the lock was not acquired. */
     private Future<Void> giveUp(Session session, Entry entry) {
         Promise<Void> gone = Promise.promise();
         withdraw(session, entry, gone);
@@ -261,14 +261,17 @@ public final class PendingLockRequest {
         return gone.future();
     }
 
-    /** The client has hung up. It may come back with the same attempt; otherwise its entry must not block others. */
+    /**
+     * Handles a disconnect. The client may return with the same attempt; otherwise its entry is deleted so that it does
+     * not block others.
+     */
     private Future<Void> keepEntry(Session session, Entry entry) {
         Promise<Void> gone = Promise.promise();
         vertx.setTimer(KEPT_MS, fired -> withdraw(session, entry, gone));
         return gone.future();
     }
 
-    /** Removes an entry. Tries again until it is surely gone, or another request has taken it over. */
+    /** Deletes an entry, retrying until it is gone or another request has taken it over. */
     private void withdraw(Session session, Entry entry, Promise<Void> gone) {
         sessions.submit(session, new Request.Delete(entry.path(), entry.version()))
                 .onComplete(
@@ -282,17 +285,14 @@ public final class PendingLockRequest {
                         },
                         failure -> {
                             if (failure instanceof ProblemException) {
-                                gone.complete(); // the lease has ended, and all its entries are gone with it
+                                gone.complete(); // The lease has ended, and its entries with it.
                             } else {
                                 vertx.setTimer(RETRY_MS, fired -> withdraw(session, entry, gone));
                             }
                         });
     }
 
-    /**
-     * Curator's Revoker also writes to the entry, but does not take it over. Then this returns the entry in its new
-     * version.
-     */
+    /** Returns the entry's new version if the write came from Curator's Revoker, which does not take the entry over. */
     private static @Nullable Entry askedBack(Entry entry, Committed committed) {
         ZNode node = committed.tree().node(entry.path());
         return failed(committed) && node != null && Arrays.equals(node.data(), ASKED_BACK)

@@ -1,4 +1,4 @@
-/** Operations on locks, elections and leases. */
+/** Endpoints for locks, elections and leases. */
 @NullMarked
 package io.latchkey.server.http.locks;
 

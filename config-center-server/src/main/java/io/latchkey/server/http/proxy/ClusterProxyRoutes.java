@@ -40,24 +40,27 @@ import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Passes requests about namespaces on to other clusters, where the reader has the rights with which he has signed in
- * there. So a page needs no other origin. What proves him here is never sent there, and the other way round. Loop only.
+ * Proxies namespace requests to other clusters, so that the admin UI needs only one origin. The user authenticates
+ * separately with each cluster, and one cluster's credentials are never sent to another. Confined to the event loop.
  */
 public final class ClusterProxyRoutes {
     private static final String CLUSTERS = "/api/v1/clusters";
     private static final String PASSED = CLUSTERS + "/{cluster}/{operation}";
-    /** The levels of an address before {@code {operation}}. */
+    /** The number of path segments before {@code {operation}}. */
     private static final int LEVELS = 6;
 
-    /** An event stream would hold a connection for each reader. */
+    /** Excludes event streams, which would hold one connection per user. */
     private static final Pattern NAMESPACES = Pattern.compile("namespaces(?!/[^/]+/events$)(/.+)?");
 
     private static final String SIGN_IN = "sign-in";
-    /** Right below the cluster's name: browsers send the cookie to what is beside the address that set it. */
+    /**
+     * These paths are directly under the cluster's name, because browsers scope a cookie to the directory of the URL
+     * that set it.
+     */
     private static final Map<String, String> DOORS =
             Map.of("me", "access/me", SIGN_IN, "access/sign-in", "sign-out", "access/sign-out");
 
-    /** A token of the other cluster, which a page keeps for as long as it is open. */
+    /** Carries a token for the other cluster, which the page holds while it is open. */
     private static final String TOKEN = "Latchkey-Cluster-Token";
 
     private static final List<String> SENT = List.of(
@@ -146,7 +149,7 @@ public final class ClusterProxyRoutes {
         return new Way(config.proxies(), name, address, "/api/v1/" + there, operation.equals(SIGN_IN));
     }
 
-    /** One for this loop. Reads a file the first time. */
+    /** Returns this event loop's client. The first call reads a file. */
     private Future<HttpClient> client(Vertx vertx) {
         Future<HttpClient> made = client;
         if (made == null || made.failed()) {
@@ -160,9 +163,9 @@ public final class ClusterProxyRoutes {
         return made;
     }
 
-    /** To one operation of one cluster, and back. */
+    /** A proxied call to one operation of one cluster. */
     private record Way(TrustedProxies proxies, String name, URI address, String path, boolean signsIn) {
-        /** The cookie of this cluster, among those for all. */
+        /** Returns this cluster's cookie from among those of all clusters. */
         private String cookie() {
             return HttpAuthenticator.COOKIE + "-" + name;
         }
@@ -190,7 +193,7 @@ public final class ClusterProxyRoutes {
             return options;
         }
 
-        /** Hands the answer on as it comes, so that it need not fit into memory. */
+        /** Streams the response, so that it need not fit in memory. */
         Future<Void> back(HttpClientResponse answer, HttpServerRequest asked) {
             if (answer.statusCode() == 401) {
                 answer.request().reset();
@@ -217,7 +220,9 @@ public final class ClusterProxyRoutes {
             return answer.pipeTo(response);
         }
 
-        /** Not as this cluster says it: the page would have the reader sign in here. */
+        /**
+         * Uses a different problem type from this cluster's own, which would make the page prompt for a local sign-in.
+         */
         private ProblemException signIn() {
             return ProblemException.elsewhere(
                     name,

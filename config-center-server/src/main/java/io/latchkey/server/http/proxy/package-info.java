@@ -1,4 +1,4 @@
-/** Other clusters, which the admin UI shows beside this one. */
+/** Proxying to the other clusters that the admin UI shows. */
 @NullMarked
 package io.latchkey.server.http.proxy;
 

@@ -15,7 +15,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The JSON form of most things. Zxids and session ids are strings, since JavaScript's numbers can't hold them exactly.
+ * JSON encodings of common types. Zxids and session IDs are strings, because JavaScript numbers cannot represent them
+ * exactly.
  */
 public final class ApiJson {
     private static final String TEXT = "utf-8";
@@ -31,7 +32,10 @@ public final class ApiJson {
         return "0x" + Long.toHexString(id);
     }
 
-    /** Adds bytes under {@code name}: as they are if they are UTF-8, otherwise in base64; {@code encoding} tells. */
+    /**
+     * Adds bytes under {@code name}, as text if they are UTF-8 and otherwise as base64. {@code encoding} indicates
+     * which.
+     */
     public static JsonObject putBytes(JsonObject json, String name, byte @Nullable [] bytes) {
         if (bytes == null) {
             return json.putNull(name);
@@ -42,12 +46,12 @@ public final class ApiJson {
                 : json.put(name, Base64.getEncoder().encodeToString(bytes)).put("encoding", BINARY);
     }
 
-    /** Bytes by themselves. */
+    /** Encodes bytes as an object. */
     public static JsonObject value(byte @Nullable [] bytes) {
         return putBytes(new JsonObject(), "value", bytes);
     }
 
-    /** The JSON form of each. */
+    /** Encodes each element. */
     public static <T> JsonArray array(Stream<T> all, Function<? super T, ?> form) {
         return new JsonArray(all.map(form).toList());
     }
@@ -70,7 +74,7 @@ public final class ApiJson {
         return revision.restores() == 0 ? json : json.put("restores", revision.restores());
     }
 
-    /** A revision of a key, without the value. */
+    /** Encodes a key's revision, without the value. */
     public static JsonObject change(ConfigKey key, Revision revision) {
         return new JsonObject()
                 .put("namespace", key.namespace())

@@ -31,12 +31,9 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A request to the API, taken apart. Its address, parameters and body are checked here, and errors say clearly what is
- * wrong.
- */
+/** A parsed API request. Validates the path, parameters and body, and reports precise errors. */
 public final class ApiRequest {
-    /** Query parameters for clients that can't put a name with slashes into the path. */
+    /** Query parameters for clients that cannot put a name with slashes in the path. */
     public static final String KEY = "key";
 
     public static final String LOCK = "lock";
@@ -77,7 +74,7 @@ public final class ApiRequest {
         return context;
     }
 
-    /** Who has sent it. */
+    /** Returns the caller. */
     public AuthenticatedCaller visitor() {
         return AuthorizationHandler.visitor(context);
     }
@@ -90,12 +87,12 @@ public final class ApiRequest {
         }
     }
 
-    /** What stands in the address for {@code {name}}. */
+    /** Returns the path parameter {@code {name}}. */
     public String part(String name) {
         return address.part(name);
     }
 
-    /** The namespace that the address names. */
+    /** Returns the namespace from the path. */
     public String namespace() {
         String namespace = address.part("namespace");
         String problem = ConfigKey.namespaceProblem(namespace);
@@ -105,7 +102,7 @@ public final class ApiRequest {
         return namespace;
     }
 
-    /** The key that the address names, or its query. */
+    /** Returns the key from the path or the query. */
     public ConfigKey key() {
         ConfigKey key = new ConfigKey(namespace(), address.name(KEY));
         String problem = key.problem();
@@ -115,7 +112,7 @@ public final class ApiRequest {
         return key;
     }
 
-    /** The lock or election that the address names, or its query. */
+    /** Returns the lock or election name from the path or the query. */
     public String queue(String parameter) {
         String name = address.name(parameter);
         String problem = LockName.problem(name);
@@ -125,7 +122,7 @@ public final class ApiRequest {
         return name;
     }
 
-    /** The lease that the address names. */
+    /** Returns the lease from the path. */
     public LeaseCredentials lease() {
         return lease(address.part("lease"));
     }
@@ -133,36 +130,36 @@ public final class ApiRequest {
     public static LeaseCredentials lease(String text) {
         LeaseCredentials lease = LeaseCredentials.decode(text);
         if (lease == null) {
-            // not repeated, since it may be a secret with a typing error
+            // Do not echo the value, which may be a mistyped secret.
             throw ProblemException.badRequest(
                     "invalid lease ID: use the \"lease\" field of the response to POST /api/v1/leases");
         }
         return lease;
     }
 
-    /** The command that the address names. */
+    /** Returns the command from the path. */
     public String command() {
         return address.part("command");
     }
 
-    /** The server that the address names. */
+    /** Returns the server ID from the path. */
     public int serverId() {
         return number("the server ID", address.part("serverId"), 1, EnsembleConfig.SERVERS_MAX);
     }
 
-    /** @param what stands in the address for {@code {name}}, as a number */
+    /** @param what a description of the numeric path parameter {@code {name}} */
     public int number(String name, String what) {
         return number(what, address.part(name), 0, Integer.MAX_VALUE);
     }
 
-    /** A query parameter; null if it is missing. */
+    /** Returns a query parameter, or null if it is absent. */
     @Nullable
     public String query(String name) {
         List<String> values = context.queryParam(name);
         return values.isEmpty() ? null : values.get(0);
     }
 
-    /** Whether a query parameter is true; false if it is missing. */
+    /** Returns a boolean query parameter, which defaults to false. */
     public boolean isTrue(String name) {
         String said = Objects.requireNonNullElse(query(name), "false");
         if (!said.equals("true") && !said.equals("false")) {
@@ -172,13 +169,13 @@ public final class ApiRequest {
         return said.equals("true");
     }
 
-    /** A number from the query. */
+    /** Returns a numeric query parameter. */
     public int query(String name, int otherwise, int min, int max) {
         String text = query(name);
         return text == null ? otherwise : number("query parameter " + name, text, min, max);
     }
 
-    /** @param is what the number in the query means */
+    /** @param is a description of the number, for the error message */
     public long query(String name, long otherwise, String is) {
         String text = query(name);
         try {
@@ -195,16 +192,16 @@ public final class ApiRequest {
                 return number;
             }
         } catch (NumberFormatException e) {
-            // no number: the exception below tells it, as for a number out of range
+            // Not a number; reported below like an out-of-range value.
         }
         throw ProblemException.badRequest(
                 what + " must be a number from " + min + " to " + max + ", but is '" + text + "'");
     }
 
     /**
-     * Whether the client wants the value alone, not within JSON: by {@code ?raw}, or because it accepts nothing else.
+     * Returns whether the client wants the raw value instead of JSON, through {@code ?raw} or its Accept header.
      *
-     * @param name of the query parameter
+     * @param name the query parameter
      */
     public boolean wantsValueAlone(String name) {
         String asked = query(name);
@@ -218,7 +215,7 @@ public final class ApiRequest {
                         .matches();
     }
 
-    /** The condition of a change, from the headers. */
+    /** Returns the write precondition from the headers. */
     public Condition condition() {
         String match = list("If-Match");
         String noneMatch = list("If-None-Match");
@@ -243,16 +240,14 @@ public final class ApiRequest {
         return context.request().getHeader(name);
     }
 
-    /** A header with a list, whose elements may come in several lines. */
+    /** Returns a list-valued header, which may span several header lines. */
     @Nullable
     public String list(String name) {
         List<String> lines = context.request().headers().getAll(name);
         return lines.isEmpty() ? null : String.join(",", lines);
     }
 
-    /**
-     * The author and the comment of a change, from the headers. The author includes the proved name, if there is one.
-     */
+    /** Returns the author and comment from the headers. The author includes the authenticated name, if any. */
     public Note note(int restores) {
         return signed(note(words(AUTHOR), words(COMMENT), restores));
     }
@@ -287,16 +282,13 @@ public final class ApiRequest {
         return words;
     }
 
-    /**
-     * Percent-encoded UTF-8. Null if an escape is incomplete, the bytes are no UTF-8, or there is a character that is
-     * not ASCII.
-     */
+    /** Decodes percent-encoded UTF-8. Returns null for an incomplete escape, invalid UTF-8 or a non-ASCII character. */
     private static @Nullable String decoded(String encoded) {
         if (encoded.chars().anyMatch(c -> c >= 0x80)) {
             return null;
         }
         try {
-            // first a character for each byte, since Java would replace what is no UTF-8
+            // Decode to one character per byte first, because Java would replace invalid UTF-8.
             String bytes = URLDecoder.decode(encoded.replace("+", "%2B"), StandardCharsets.ISO_8859_1);
             return SyntaxValidator.utf8(bytes.getBytes(StandardCharsets.ISO_8859_1));
         } catch (IllegalArgumentException e) {
@@ -309,7 +301,7 @@ public final class ApiRequest {
         return body == null ? new byte[0] : body.getBytes();
     }
 
-    /** The body, which is the value. */
+    /** Returns the body as the value. */
     public byte[] value() {
         byte[] value = bytes();
         String type = header("Content-Type");
@@ -320,7 +312,7 @@ public final class ApiRequest {
         return value;
     }
 
-    /** The body as a JSON object. */
+    /** Returns the body as a JSON object. */
     public JsonObject json() {
         byte[] body = bytes();
         if (jsonValues(body) > JSON_VALUES_MAX) {
@@ -347,14 +339,14 @@ public final class ApiRequest {
         return values;
     }
 
-    /** The body as a JSON object with these fields at most. */
+    /** Returns the body as a JSON object, rejecting unknown fields. */
     public JsonObject json(Set<String> known) {
         JsonObject body = json();
         BodyFields.checkFields(body, known);
         return body;
     }
 
-    /** Sends the reply when it is there, or the problem that came instead. */
+    /** Sends the reply when it completes, or the problem if it fails. */
     public void answer(Future<ApiResponse> reply) {
         reply.onComplete(this::answer, this::fail);
     }
@@ -381,15 +373,15 @@ public final class ApiRequest {
         RequestTrace.of(context).during(() -> Responses.fail(context, ProblemException.of(failure, endpoint.writes())));
     }
 
-    /** What the name of a lock or an election may be. */
+    /** Validates lock and election names. */
     private static final class LockName {
         private static final int NAME_CHARACTERS_MAX = 512;
-        /** How many levels a name may have: as many as one request can make. */
+        /** The maximum number of levels, which is as many as one request can create. */
         private static final int LEVELS_MAX = 32;
 
         private LockName() {}
 
-        /** Why this can't be the name of a lock; null if it can. */
+        /** Returns why the name is invalid, or null if it is valid. */
         static @Nullable String problem(String name) {
             if (name.length() > NAME_CHARACTERS_MAX) {
                 return "must not exceed " + NAME_CHARACTERS_MAX + " characters";
@@ -403,11 +395,11 @@ public final class ApiRequest {
                     return "'" + level + "' is reserved because it matches the name of a queue entry";
                 }
             }
-            return ZPath.problem(LockInspector.ELECTIONS + name); // the longest path
+            return ZPath.problem(LockInspector.ELECTIONS + name); // Check the longest resulting path.
         }
     }
 
-    /** The address of a request, taken apart by the template of its {@link Endpoint}. */
+    /** A request path, parsed with the template of its {@link Endpoint}. */
     private static final class Address {
         private static final Set<String> NO_LEVELS = Set.of("", ".", "..");
 
@@ -439,14 +431,14 @@ public final class ApiRequest {
             return decoded;
         }
 
-        /** What stands for {@code {name}}. */
+        /** Returns the path parameter {@code {name}}. */
         String part(String name) {
             return parts.get(position(name));
         }
 
         /**
-         * The name of a key or lock: the rest of the address from {@code {of}} on, with its slashes. If the template
-         * has no such part, it is a query parameter.
+         * Returns a key or lock name: the rest of the path starting at {@code {of}}, including slashes, or a query
+         * parameter if the template has no such part.
          */
         String name(String of) {
             int position = position(of);

@@ -7,14 +7,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An answer of the API.
+ * An API response.
  *
- * @param body null if there is none; JSON, unless the headers have another Content-Type. It is encoded where the answer
- *             is made, since that may take long
+ * @param body null for none; JSON unless the headers set another Content-Type. It is encoded where the response is
+ *     built, because encoding may be slow
  */
 public record ApiResponse(
         int status, Map<String, String> headers, @Nullable Buffer body) {
-    /** Both forms of a key have one address and one tag, so caches have to keep them apart by what was accepted. */
+    /** Both representations of a key share one URL and ETag, so caches must distinguish them by the Accept header. */
     private static final String VARY = "Vary";
 
     public ApiResponse(int status, Map<String, String> headers, JsonObject json) {
@@ -29,13 +29,13 @@ public record ApiResponse(
         return new ApiResponse(204, Map.of(), (Buffer) null);
     }
 
-    /** A key's value alone. */
+    /** Returns a key's raw value. */
     public static ApiResponse value(String tag, byte[] value) {
         String type = SyntaxValidator.utf8(value) == null ? "application/octet-stream" : "text/plain; charset=utf-8";
         return new ApiResponse(200, Map.of("ETag", tag, VARY, "Accept", "Content-Type", type), Buffer.buffer(value));
     }
 
-    /** The same key in JSON. */
+    /** Returns a key as JSON. */
     public static ApiResponse entry(String tag, JsonObject json) {
         return new ApiResponse(200, Map.of("ETag", tag, VARY, "Accept"), json);
     }

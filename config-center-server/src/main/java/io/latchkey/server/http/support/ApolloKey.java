@@ -8,15 +8,15 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Makes the secrets with which Apollo's clients sign their requests. To check a signature takes the secret itself, and
- * not only a hash. So that no server has to keep secrets, each is made anew of this key, which all servers have in
- * their settings, and of the id of a token.
+ * Derives the secrets with which Apollo clients sign requests. Verifying a signature requires the secret itself rather
+ * than a hash. To avoid storing secrets, each is derived on demand from the token's ID and this key, which all servers
+ * have in their settings.
  */
 public final class ApolloKey {
-    /** Stands in such a token in the place of its hash. No text has this hash, so nobody signs in otherwise by it. */
+    /** Replaces the hash in such a token. No text has this hash, so the token cannot be used in any other way. */
     public static final String MARK = "apollo";
 
-    /** As long as the secrets that Apollo's portal makes. */
+    /** The length of the secrets that Apollo's portal generates. */
     private static final int SECRET_BYTES = 16;
 
     private final SecretKeySpec key;
@@ -25,7 +25,7 @@ public final class ApolloKey {
         this.key = new SecretKeySpec(text.getBytes(StandardCharsets.UTF_8), "HmacSHA256");
     }
 
-    /** The secret of a token, the same at any time and on all servers. */
+    /** Returns a token's secret, which is stable and identical on all servers. */
     public String secret(String tokenId) {
         try {
             Mac mac = Mac.getInstance("HmacSHA256");
@@ -37,7 +37,7 @@ public final class ApolloKey {
         }
     }
 
-    /** Leaves out the key, which must not reach a log. */
+    /** Omits the key, which must not be logged. */
     @Override
     public String toString() {
         return "Apollo signing key";

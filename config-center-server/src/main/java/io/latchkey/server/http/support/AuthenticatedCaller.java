@@ -14,17 +14,17 @@ import io.latchkey.zab.tree.DataTree;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sender of a request, and the rights as they were when the request came.
+ * The caller of a request, with the access policy at the time of the request.
  *
- * @param origin from where the request came
+ * @param origin the origin of the request
  */
 public record AuthenticatedCaller(Authentication proof, AccessPolicy rights, RequestOrigin origin) {
-    /** The same request, judged by other rights. */
+    /** Returns a copy evaluated against another policy. */
     public AuthenticatedCaller with(AccessPolicy present) {
         return new AuthenticatedCaller(proof, present, origin);
     }
 
-    /** The same request, whose sender has proved who he is in a way of his own. */
+    /** Returns a copy for a caller that authenticated through another mechanism. */
     public AuthenticatedCaller with(Authentication other, AccessPolicy present) {
         return new AuthenticatedCaller(other, present, origin);
     }
@@ -37,7 +37,7 @@ public record AuthenticatedCaller(Authentication proof, AccessPolicy rights, Req
         return proof.who();
     }
 
-    /** Why the visitor's sign-in no longer counts; null if it still counts. */
+    /** Returns why the caller's credential is no longer valid, or null if it is still valid. */
     @Nullable
     public String whyInvalid(DataTree tree) {
         return proof.whyInvalid(tree, rights);
@@ -55,7 +55,7 @@ public record AuthenticatedCaller(Authentication proof, AccessPolicy rights, Req
         return decide(verb, target).allowed();
     }
 
-    /** Whether the visitor may read what is at a path of the tree, and so may know the path. */
+    /** Returns whether the caller may read the path, and therefore know that it exists. */
     public boolean reads(String path) {
         return may(Action.READ, Resource.path(path));
     }
@@ -68,7 +68,7 @@ public record AuthenticatedCaller(Authentication proof, AccessPolicy rights, Req
         return may(Action.READ, Resource.key(namespace, key));
     }
 
-    /** Whether there is something at or below the target that the visitor may read. */
+    /** Returns whether the caller may read anything at or under the target. */
     public boolean seesSomeOf(Resource target) {
         return rights.reaches(who(), Action.READ, target);
     }
@@ -78,8 +78,8 @@ public record AuthenticatedCaller(Authentication proof, AccessPolicy rights, Req
     }
 
     /**
-     * The caller in whose name the server submits the visitor's requests. Servers of releases without users would not
-     * know such a caller.
+     * Returns the caller on whose behalf the server submits requests. Releases that predate users would not recognize
+     * it.
      */
     public Caller caller() {
         return rights.isOpen() ? Caller.SERVER : provenance().caller();

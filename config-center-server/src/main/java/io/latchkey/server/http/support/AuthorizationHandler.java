@@ -18,10 +18,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Lets a request pass if its sender may do what it asks for. On one event loop. */
+/** Authenticates and authorizes requests. Confined to one event loop. */
 public final class AuthorizationHandler {
     private static final String VISITOR = "visitor";
-    /** What shows values of one namespace. Other operations show them beside much else, and note it themselves. */
+    /** The operations that return values of one namespace. Others that include values audit the reads themselves. */
     private static final Set<String> VALUES = Stream.of(
                     "keys/{key}",
                     "value",
@@ -53,17 +53,17 @@ public final class AuthorizationHandler {
         this.credentials = new HttpAuthenticator(loop);
     }
 
-    /** Whether there are no users, so that nobody signs in. */
+    /** Returns whether there are no users, in which case authentication is disabled. */
     public boolean isOpen() {
         return credentials.rights().isOpen();
     }
 
-    /** The visitor who has sent that request. */
+    /** Returns the caller of the request. */
     static AuthenticatedCaller visitor(RoutingContext context) {
         return context.get(VISITOR);
     }
 
-    /** Lets a request pass or answers it, before its body is read. */
+    /** Passes the request on or rejects it, before its body is read. */
     public void check(RoutingContext context, Endpoint endpoint) {
         if (credentials.rights().isOpen()) {
             AdminKey key = endpoint.administrative() ? loop.config().adminKey() : null;
@@ -78,7 +78,7 @@ public final class AuthorizationHandler {
         }
         Future<Authentication> who = credentials.of(context.request());
         if (endpoint.need().verb() == Action.ADMINISTER) {
-            // this server may lag behind, and must not let in a user who was removed elsewhere
+            // This server may lag, and must not accept a user that was deleted on another server.
             who = who.compose(identity -> loop.timed(loop.view().sync()).map(identity));
         }
         if (who.isComplete()) {
@@ -160,8 +160,7 @@ public final class AuthorizationHandler {
     }
 
     /**
-     * Whether the request comes from this machine and has no credentials. Its sender may be able to read the
-     * admin key there.
+     * Returns whether the request is local and has no credentials. Its sender may be able to read the admin key file.
      */
     private static boolean isNobodyOfThisMachine(HttpServerRequest request) {
         String address = request.remoteAddress().hostAddress();
@@ -172,7 +171,7 @@ public final class AuthorizationHandler {
                 && request.getHeader("X-Forwarded-For") == null;
     }
 
-    /** Why whoever has sent this request is no administrator; null if he is one. */
+    /** Returns why the caller is not an administrator, or null if it is one. */
     private @Nullable ProblemException problem(AdminKey key, HttpServerRequest request) {
         String credentials = request.getHeader("Authorization");
         if (credentials == null || !credentials.regionMatches(true, 0, SCHEME, 0, SCHEME.length())) {

@@ -7,20 +7,16 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 
-/**
- * Reads the fields of JSON that clients send. A wrong field is refused, and the message says what is right.
- */
+/** Reads the fields of JSON request bodies. An invalid field is rejected with a message that states the rule. */
 public final class BodyFields {
-    /**
-     * In answers, how often something was changed. A change that sends it back is refused if somebody else was faster.
-     */
+    /** The modification count in responses. A change that sends it back is rejected after a concurrent update. */
     public static final String VERSION = "version";
 
     private static final int BYTES_MAX = 4_096;
 
     private BodyFields() {}
 
-    /** The body of a request that needs few bytes, with these fields at most. */
+    /** Parses a small request body, rejecting unknown fields. */
     public static JsonObject of(ApiRequest request, Set<String> known) {
         if (request.bytes().length > BYTES_MAX) {
             throw ProblemException.tooLarge("request body exceeds the limit of " + BYTES_MAX + " bytes");
@@ -28,7 +24,7 @@ public final class BodyFields {
         return request.json(known);
     }
 
-    /** Refuses unknown fields: otherwise a misspelt one would have no effect, and nobody would notice. */
+    /** Rejects unknown fields, so that a misspelled field is not silently ignored. */
     public static void checkFields(JsonObject body, Set<String> known) {
         for (String field : body.fieldNames()) {
             if (!known.contains(field)) {
@@ -38,12 +34,12 @@ public final class BodyFields {
         }
     }
 
-    /** The {@link #VERSION} that the sender has seen; -1 if he does not say it. */
+    /** Returns the {@link #VERSION} that the caller expects, or -1 if it is absent. */
     public static int seen(JsonObject body) {
         return body.containsKey(VERSION) ? number(body, VERSION, 0, Integer.MAX_VALUE, 0) : -1;
     }
 
-    /** What a text means; its parser says what is wrong by IllegalArgumentException. */
+    /** Runs a parser that reports invalid input with IllegalArgumentException. */
     public static <T> T parsed(Supplier<T> parsing) {
         try {
             return parsing.get();
@@ -74,7 +70,7 @@ public final class BodyFields {
         throw ProblemException.badRequest("\"" + field + "\" must be an array of strings");
     }
 
-    /** Whether a field is true; false if it is missing. */
+    /** Returns a boolean field, which defaults to false. */
     public static boolean isTrue(JsonObject body, String field) {
         if (body.getValue(field, false) instanceof Boolean wish) {
             return wish;

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Serves the clients of other configuration centers, on one event loop. */
 public interface CompatAdapter {
-    /** The requests that these clients send; none of them is part of the API. */
+    /** Returns the endpoints that these clients use, which are not part of the API. */
     List<Endpoint> endpoints();
 
     /** Returns the audit log's name for requests to a route, or null if this adapter does not serve the route. */
@@ -27,17 +27,17 @@ public interface CompatAdapter {
         return null;
     }
 
-    /** Opens the ports that some of them need. Fails with {@link PortClosed}. */
+    /** Opens any additional ports. Fails with {@link PortClosed}. */
     default Future<?> open() {
         return Future.succeededFuture();
     }
 
-    /** Sends those away who are connected, and answers all who wait for changes, since the server stops. */
+    /** Disconnects clients and completes pending long polls at shutdown. */
     default Future<?> close() {
         return Future.succeededFuture();
     }
 
-    /** The server can't listen at a port that one kind of client needs. */
+    /** Thrown when the server cannot listen on a port that an adapter needs. */
     final class PortClosed extends IOException {
         private static final long serialVersionUID = 1;
 
@@ -46,13 +46,13 @@ public interface CompatAdapter {
         }
     }
 
-    /** Makes them for each event loop of one HTTP server. */
+    /** Creates an adapter for each event loop of one HTTP server. */
     interface ForLoops {
-        /** @param nacosPort where clients of Nacos connect from version 2 on */
+        /** @param nacosPort the port for Nacos clients of version 2 or later */
         CompatAdapter on(Vertx vertx, HttpLoopContext loop, SharedPort nacosPort);
     }
 
-    /** What {@link ServiceLoader} looks for. A build can leave it out. */
+    /** The {@link ServiceLoader} interface. A build may omit the implementation. */
     interface Provider {
         ForLoops serve(Set<OtherCenter> served, HttpDependencies dependencies);
     }

@@ -6,16 +6,16 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whose clients a server serves beside our own.
+ * The other configuration centers whose clients this server serves.
  *
- * @param apolloKey makes the secrets of Apollo's clients; null: they can't sign in
- * @param nacosPort where Nacos' clients connect from version 2 on; 0 for any that is free
+ * @param apolloKey derives the secrets of Apollo clients; if null, they cannot authenticate
+ * @param nacosPort the port for Nacos clients of version 2 or later, or 0 for any free port
  */
 public record CompatConfig(
         Set<OtherCenter> served, @Nullable ApolloKey apolloKey, int nacosPort) {
     public static final CompatConfig NONE = new CompatConfig(Set.of(), null);
 
-    /** With a free port for those clients that need one of their own. */
+    /** Uses any free port for clients that need a dedicated one. */
     public CompatConfig(Set<OtherCenter> served, @Nullable ApolloKey apolloKey) {
         this(served, apolloKey, 0);
     }
@@ -36,12 +36,12 @@ public record CompatConfig(
             this.word = word;
         }
 
-        /** As settings name it. */
+        /** Returns the name used in settings. */
         public String word() {
             return word;
         }
 
-        /** All of them, as the setting is written. */
+        /** Returns all names, in the syntax of the setting. */
         public static String allWords() {
             return Stream.of(values()).map(OtherCenter::word).collect(Collectors.joining(", "));
         }

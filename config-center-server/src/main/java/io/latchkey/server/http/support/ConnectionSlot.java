@@ -60,7 +60,7 @@ public final class ConnectionSlot extends ChannelInboundHandlerAdapter {
     public void channelRead(ChannelHandlerContext context, Object message) {
         undecodedBytes += message instanceof ByteBuf bytes ? bytes.readableBytes() : 0;
         context.fireChannelRead(message);
-        // the HTTP decoder keeps its buffers at their largest size, as bytes and as text
+        // The HTTP decoder keeps its buffers at their largest size, as bytes and as text.
         long wanted = undecodedBytes <= FREE_BYTES
                 ? 0
                 : 2 * (grpc ? undecodedBytes : Math.min(undecodedBytes, HEAD_BYTES_MAX));

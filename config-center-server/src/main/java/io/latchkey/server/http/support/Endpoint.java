@@ -7,17 +7,16 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * One operation of the API.
+ * One API operation.
  *
- * @param template its address as the OpenAPI document writes it; a last part {@code {key}}, {@code
- *     {lock}} or {@code {election}} takes all levels of a name
- * @param need what the sender must be allowed to do, once there are users
- * @param query the query parameters it knows. Others are refused: otherwise a misspelt one would have no effect, and
- *              nobody would notice
- * @param content what its body is; of POST always JSON
- * @param open whether it ignores query parameters that it does not know, since others make its address
- * @param administrative whether it takes something away from others; then it needs the {@link AdminKey} while there are
- *                       no users
+ * @param template the path as written in the OpenAPI document; a trailing {@code {key}}, {@code {lock}} or {@code
+ *     {election}} matches all remaining segments
+ * @param need the permission required once users exist
+ * @param query the accepted query parameters; others are rejected, so that a misspelled one is not silently ignored
+ * @param content the body type, which is always JSON for POST
+ * @param open whether unknown query parameters are ignored, because a third party builds the URL
+ * @param administrative whether it revokes something from other clients, in which case it requires the {@link AdminKey}
+ *     while there are no users
  * @param essential whether it is served from reserved capacity when the server is at its connection or request limit
  */
 public record Endpoint(
@@ -30,7 +29,7 @@ public record Endpoint(
         boolean open,
         boolean administrative,
         boolean essential) {
-    /** Carries out the operation, on the loop. {@link ProblemException#of} turns exceptions into answers. */
+    /** Runs the operation on the event loop. {@link ProblemException#of} converts exceptions to responses. */
     public interface Action {
         void perform(ApiRequest request);
     }
@@ -41,39 +40,41 @@ public record Endpoint(
         return new Endpoint(method, template, need, Set.of(query), action, content, false, false, false);
     }
 
-    /** Reads the tree, of this server or, if the sender wants that, with all that is committed anywhere. */
+    /** Creates an operation that reads the local tree or, on request, a linearizable one. */
     public static Endpoint read(String template, RequiredPermission need, Action action, String... query) {
         List<String> all = new ArrayList<>(List.of(query));
         all.add(HttpLoopContext.CONSISTENCY);
         return of(HttpMethod.GET, template, need, action, all.toArray(String[]::new));
     }
 
-    /** The same operation, with a body. */
+    /** Returns a copy that accepts a body. */
     public Endpoint taking(RequestBodyType body) {
         return new Endpoint(method, template, need, query, action, body, open, administrative, essential);
     }
 
-    /** The same operation, for whoever adds parameters of his own to its address. */
+    /** Returns a copy that ignores unknown query parameters. */
     public Endpoint ignoringOthers() {
         return new Endpoint(method, template, need, query, action, content, true, administrative, essential);
     }
 
-    /** The same operation, for administrators only. */
+    /** Returns a copy that is restricted to administrators. */
     public Endpoint forAdministrators() {
         return new Endpoint(method, template, need, query, action, content, open, true, essential);
     }
 
-    /** The same operation as an essential one: a probe, monitoring, a lease renewal, or one that frees resources. */
+    /**
+     * Returns a copy marked as essential: a probe, monitoring, a lease renewal, or an operation that frees resources.
+     */
     public Endpoint asEssential() {
         return new Endpoint(method, template, need, query, action, content, open, administrative, true);
     }
 
-    /** The address as vertx-web writes it. */
+    /** Returns the path in vertx-web syntax. */
     public String route() {
         return template.replaceAll("/\\{(key|lock|election|operation)}", "/*").replaceAll("\\{(\\w+)}", ":$1");
     }
 
-    /** Whether this address, percent-encoded as it came, fits the template. */
+    /** Returns whether the raw, percent-encoded path matches the template. */
     public boolean matches(String path) {
         return Pattern.matches(
                 template.replace(".", "\\.")

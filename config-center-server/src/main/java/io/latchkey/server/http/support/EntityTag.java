@@ -6,9 +6,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** A key's version as an ETag: {@code "5"}. */
+/** Represents a key's version as an ETag, such as {@code "5"}. */
 public final class EntityTag {
-    /** Also accepts weak tags, since proxies that compress answers turn all tags into weak ones. */
+    /** Also matches weak tags, because compressing proxies weaken all tags. */
     private static final Pattern TAG = Pattern.compile("\\G[\\s,]*+(?:W/)?\"([!#-~\\x80-\\xFF]*+)\"\\s*+(?=,|$)");
 
     private EntityTag() {}
@@ -17,7 +17,7 @@ public final class EntityTag {
         return "\"" + version + "\"";
     }
 
-    /** Whether {@code If-None-Match}, a list of tags or {@code *}, has the tag of what is there. */
+    /** Returns whether {@code If-None-Match}, a list of tags or {@code *}, matches the current tag. */
     public static boolean known(@Nullable String ifNoneMatch, String tag) {
         if (ifNoneMatch == null) {
             return false;
@@ -34,7 +34,7 @@ public final class EntityTag {
     /**
      * The versions that {@code If-Match} lists. Tags that no key ever has are left out: they match nothing.
      *
-     * @throws ProblemException if this is no list of tags
+     * @throws ProblemException if the header is not a list of entity tags
      */
     public static Set<Integer> versions(String ifMatch) {
         Set<Integer> versions = new TreeSet<>();

@@ -21,14 +21,14 @@ import java.util.Base64;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out who has sent a request: by a token, a name and a password, the admin key, the cookie of a
- * browser, or a client's certificate. Loop only.
+ * Authenticates a request by token, name and password, admin key, session cookie or client certificate. Confined to the
+ * event loop.
  */
 public final class HttpAuthenticator {
-    /** The cookie of somebody who has signed in on the sign-in page. */
+    /** The session cookie of a browser sign-in. */
     public static final String COOKIE = "latchkey-session";
 
-    /** A page sends this header when nobody uses the page. Such a request does not keep the sign-in from ending. */
+    /** The header that marks a page's background requests, which do not reset the session's idle timeout. */
     private static final String UNATTENDED = "Latchkey-Unattended";
 
     private static final String BEARER = "Bearer ";
@@ -42,12 +42,12 @@ public final class HttpAuthenticator {
         this.use = new LoginActivityTracker(loop.view(), loop.config().lasting().signInIdleMs());
     }
 
-    /** The rights according to the present tree of this loop. */
+    /** Returns the policy in this event loop's current tree. */
     AccessPolicy rights() {
         return loop.rights(loop.latest());
     }
 
-    /** Fails with {@link ProblemException} if the request has credentials that prove nothing. */
+    /** Authenticates a request. Fails with {@link ProblemException} if its credentials are invalid. */
     Future<Authentication> of(HttpServerRequest request) {
         String sent = request.getHeader("Authorization");
         if (rights().isOpen()) {
@@ -88,7 +88,7 @@ public final class HttpAuthenticator {
                             + " 'latchkey tokens create'");
         }
         Authentication here = rights().proof(token, loop.wallClockMs());
-        // this server may lag behind the one that has made the token
+        // This server may lag behind the one that created the token.
         return here != null
                 ? Future.succeededFuture(used(here))
                 : synced().compose(tree -> {
@@ -100,7 +100,7 @@ public final class HttpAuthenticator {
                 });
     }
 
-    /** The same proof, once it is noted that its token is used. */
+    /** Records the use of the token, and returns the argument. */
     public Authentication used(Authentication proof) {
         loop.passwords().tokens().used(proof, loop.wallClockMs());
         return proof;
@@ -126,11 +126,11 @@ public final class HttpAuthenticator {
                         loop.config().proxies().sender(request));
     }
 
-    /** The user, if the password is right. */
+    /** Authenticates a user by password. */
     public Future<Authentication> password(String name, String password, String address) {
         PasswordChecker.Attempt by =
                 new PasswordChecker.Attempt(name, address, RequestAttribution.HTTP, loop.wallClockMs());
-        // this server may lag behind the one that has made the user or changed the password
+        // This server may lag behind the one that created the user or changed the password.
         return loop.passwords()
                 .check(by, password, rights(), () -> synced().map(loop::rights))
                 .compose(result -> switch (result.outcome()) {
@@ -152,7 +152,7 @@ public final class HttpAuthenticator {
     private Future<@Nullable Authentication> session(String secret) {
         DataTree tree = loop.latest();
         Authentication session = AccessStore.session(tree, secret, loop.rights(tree));
-        // the session may have begun or ended at another server a moment ago
+        // The session may have just started or ended on another server.
         return session != null
                 ? Future.succeededFuture(session)
                 : synced().map(synced -> AccessStore.session(synced, secret, loop.rights(synced)));
@@ -169,7 +169,10 @@ public final class HttpAuthenticator {
                 new RequestOrigin(String.valueOf(connection.remoteAddress().hostAddress()), channel, ""));
     }
 
-    /** The user whom the client's certificate names; nobody if there is no certificate, or no such user. */
+    /**
+     * Returns the user named by the client certificate, or the unauthenticated identity if there is no certificate or
+     * no such user.
+     */
     private Authentication certificate(HttpConnection connection) {
         ServerTls tls = loop.config().tls();
         User user = tls == null ? null : rights().named(tls.namesOf(connection.sslSession()));

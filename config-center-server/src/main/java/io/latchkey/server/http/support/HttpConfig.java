@@ -7,17 +7,17 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How the HTTP API is served.
+ * The configuration of the HTTP API.
  *
- * @param address to bind to; other addresses than loopback need users
- * @param port 0 for any that is free
- * @param loops event loops that serve, at least 1
- * @param adminKey null: until there are users, everybody who reaches the port is an administrator
- * @param tls null for clear text
- * @param lasting for how long browsers and tokens are let in
- * @param proxies whose word counts for where a request comes from
- * @param clientsOf other configuration centers, whose clients are served too
- * @param beside clusters that the admin UI shows beside this one
+ * @param address the bind address; any other than loopback requires users
+ * @param port the port, or 0 for any free port
+ * @param loops the number of event loops, at least 1
+ * @param adminKey if null, every client is an administrator until a user exists
+ * @param tls null for plaintext
+ * @param lasting the lifetimes of sessions and tokens
+ * @param proxies the proxies whose forwarding headers are trusted
+ * @param clientsOf the other configuration centers whose clients are served
+ * @param beside the other clusters that the admin UI shows
  */
 public record HttpConfig(
         String address,
@@ -31,11 +31,11 @@ public record HttpConfig(
         CompatConfig clientsOf,
         RemoteClusters beside) {
     /**
-     * For how long things last.
+     * Lifetime settings.
      *
-     * @param strictSeconds for how long browsers that came by TLS go on to; 0: they are not told
-     * @param signInIdleMs after how long without use the sign-in of a browser ends; 0 for never
-     * @param tokenLives how long tokens live
+     * @param strictSeconds the HSTS max-age, or 0 to disable HSTS
+     * @param signInIdleMs the idle timeout of a browser session, or 0 for none
+     * @param tokenLives the token lifetime policy
      */
     public record Lasting(int strictSeconds, int signInIdleMs, TokenLifetimePolicy tokenLives) {
         public static final Lasting USUAL = new Lasting(0, 0, TokenLifetimePolicy.USUAL);
@@ -50,7 +50,7 @@ public record HttpConfig(
         }
     }
 
-    /** The defaults. */
+    /** Returns a configuration with the defaults. */
     public static HttpConfig of(String address, int port, int loops) {
         return new HttpConfig(
                 address,
@@ -65,7 +65,7 @@ public record HttpConfig(
                 RemoteClusters.NONE);
     }
 
-    /** What all ports have in common that speak HTTP. */
+    /** Applies the options common to all HTTP ports. */
     public HttpServerOptions on(HttpServerOptions options) {
         options.setTcpNoDelay(true).setIdleTimeout(limits.idleTimeoutMs()).setIdleTimeoutUnit(TimeUnit.MILLISECONDS);
         if (tls != null) {

@@ -25,21 +25,21 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The parts of this server that the HTTP server needs.
+ * The server components that the HTTP server depends on.
  *
- * @param cluster tells who belongs to the ensemble, and how the others are
- * @param clients the connections of the client protocol to this server; called on event loops, must not block
- * @param refusals of the client protocol since the start; any thread
- * @param report what the client port tells of itself, with the tree of a loop's view; called on that loop
- * @param locks watches over locks; started by its owner
- * @param deliveries who follows the configuration, and what has arrived
+ * @param cluster the membership and the status of the peers
+ * @param clients the client protocol connections to this server; called on event loops and must not block
+ * @param refusals the client protocol's rejection count since startup; thread-safe
+ * @param report builds the client port's report from an event loop's view; called on that loop
+ * @param locks the lock monitor, started by its owner
+ * @param deliveries the subscribers and their delivery status
  * @param simulator runs the preflight checks of bulk operations
- * @param leases grants leases to clients that want locks
+ * @param leases grants leases to lock clients
  * @param passwords checks passwords for all ports
- * @param provider by which people may sign in; null for none
- * @param attention what a person should look at
- * @param past what this server has seen of the ensemble
- * @param certificates of ports other than that of HTTP, by the first word of their settings
+ * @param provider the SSO provider, or null
+ * @param attention the active alerts
+ * @param past this server's history of the cluster
+ * @param certificates the certificates of the non-HTTP ports, keyed by settings prefix
  * @param usage counts the connections and requests of the HTTP server
  */
 public record HttpDependencies(
@@ -66,7 +66,7 @@ public record HttpDependencies(
         return cluster.status().room().ledger();
     }
 
-    /** Of all ports that speak TLS, in a fixed order. */
+    /** Returns the certificates of all TLS ports, in a fixed order. */
     public SortedMap<String, ServerTls> certificates(HttpConfig config) {
         SortedMap<String, ServerTls> all = new TreeMap<>(certificates);
         if (config.tls() != null) {

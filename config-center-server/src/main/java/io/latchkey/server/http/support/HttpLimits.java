@@ -1,15 +1,15 @@
 package io.latchkey.server.http.support;
 
 /**
- * The limits of the HTTP API of one server.
+ * The limits of one server's HTTP API.
  *
  * @param connectionsMax the maximum number of connections, and of requests in progress; see {@link ConnectionGate}
  * @param streamsMax the maximum number of event streams and long polls
- * @param heartbeatMs pause after which an event stream says that it is alive
- * @param idleTimeoutMs a connection on which nothing is sent for this time is closed; more than {@code heartbeatMs}
- * @param answerTimeoutMs if a write takes longer, the answer says that its outcome is unknown
- * @param valueBytesMax bytes of the longest value
- * @param memoryBytes what requests and answers that are under way may take together, about
+ * @param heartbeatMs the heartbeat interval of an idle event stream
+ * @param idleTimeoutMs the time after which an idle connection is closed; greater than {@code heartbeatMs}
+ * @param answerTimeoutMs the time after which a write is reported with an unknown outcome
+ * @param valueBytesMax the maximum size of a value
+ * @param memoryBytes the approximate memory limit for all in-flight requests and responses
  */
 public record HttpLimits(
         int connectionsMax,
@@ -22,10 +22,10 @@ public record HttpLimits(
     public static final HttpLimits DEFAULT = new HttpLimits(1_000, 500, 15_000, 60_000, 20_000, 1_000_000, 64 << 20);
 
     private static final int HANDSHAKE_TIMEOUT_MS_MAX = 10_000;
-    /** Of values that a transaction takes, in base64 or with a {@code \\} here and there. */
+    /** Fits the values of one transaction, in base64 or with occasional escapes. */
     private static final int RELEASE_BYTES_MAX = 4_000_000;
 
-    /** A body, what it is parsed to, and the transaction that comes of it. */
+    /** The body, its parsed form and the resulting transaction. */
     static final int COPIES = 4;
 
     private static final int ANSWER_BYTES_MAX = 16_000_000;
@@ -39,7 +39,7 @@ public record HttpLimits(
         }
     }
 
-    /** The same with other limits for connections and for waiting requests. */
+    /** Returns a copy with different limits for connections and waiting requests. */
     public HttpLimits withConnections(int connections, int streams) {
         return new HttpLimits(
                 connections, streams, heartbeatMs, idleTimeoutMs, answerTimeoutMs, valueBytesMax, memoryBytes);
@@ -50,17 +50,17 @@ public record HttpLimits(
                 connectionsMax, streamsMax, heartbeatMs, idleTimeoutMs, answerTimeoutMs, valueBytesMax, bytes);
     }
 
-    /** Bytes of values in one answer; who wants more asks again. */
+    /** Returns the maximum size of the values in one response. Clients page for more. */
     public long answerBytesMax() {
         return Math.min(ANSWER_BYTES_MAX, memoryBytes / COPIES);
     }
 
-    /** Who has not agreed on keys in this time is closed. */
+    /** Returns the TLS handshake timeout. */
     public int handshakeTimeoutMs() {
         return Math.min(HANDSHAKE_TIMEOUT_MS_MAX, idleTimeoutMs);
     }
 
-    /** Bytes of the longest request that brings the values of several keys. */
+    /** Returns the maximum size of a request with the values of several keys. */
     public int releaseBytesMax() {
         return Math.max(valueBytesMax, RELEASE_BYTES_MAX);
     }

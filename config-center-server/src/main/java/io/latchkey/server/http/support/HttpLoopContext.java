@@ -23,10 +23,10 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /**
- * What the operations on one event loop need.
+ * The context of the operations on one event loop.
  *
- * @param keys shared by all loops
- * @param access what the trees of this loop say of rights
+ * @param keys the index shared by all event loops
+ * @param access the access policy in this loop's trees
  */
 public record HttpLoopContext(
         HttpConfig config,
@@ -64,7 +64,7 @@ public record HttpLoopContext(
         return dependencies.locks();
     }
 
-    /** Tells the audit trail who reads, where people want to know it. */
+    /** Audits a read if the namespace requires it. */
     public void noteRead(DataTree tree, Resource target, boolean allowed, AuthenticatedCaller visitor) {
         passwords().audit().reads().note(tree, target, allowed, visitor::provenance);
     }
@@ -77,7 +77,7 @@ public record HttpLoopContext(
         return access.of(tree);
     }
 
-    /** Changes users, roles or tokens in the name of a request's sender, unless his proof counts no more. */
+    /** Changes users, roles or tokens on behalf of the caller, unless the caller's credential is no longer valid. */
     public Future<DataTree> changeAccess(ApiRequest request, AccessChange.Plan plan) {
         serving();
         AuthenticatedCaller visitor = request.visitor();
@@ -87,20 +87,20 @@ public record HttpLoopContext(
         });
     }
 
-    /** Submits a change. Whoever reads after the answer sees it. */
+    /** Submits a change. Reads that follow the response see it. */
     public Future<Committed> submit(Submission change) {
         return timed(view.submit(change)).onSuccess(committed -> reads.show(committed.zxid()));
     }
 
-    /** The newest tree that this loop can show, even if the server does not serve. */
+    /** Returns this event loop's latest tree, even if the server is not serving. */
     public DataTree latest() {
         view.catchUp();
         return view.tree();
     }
 
     /**
-     * Answers from the tree. This is the tree of this server, which may lag a little behind. If the request asks for
-     * {@code consistency=linearizable}, it has everything that was committed anywhere before the request came.
+     * Responds from the local tree, which may be slightly stale. With {@code consistency=linearizable}, the tree
+     * contains everything committed before the request arrived.
      */
     public void read(ApiRequest request, Function<DataTree, ApiResponse> reading) {
         request.answer(tree(request).map(tree -> {
@@ -110,8 +110,8 @@ public record HttpLoopContext(
     }
 
     /**
-     * As {@link #read}, but on another thread, for reads that may take long. A tree never changes, so another thread
-     * can read it, while this loop goes on to serve clients and other servers.
+     * Like {@link #read}, but on a worker thread, for slow reads. Trees are immutable, so the event loop continues to
+     * serve clients and peers.
      */
     public void survey(ApiRequest request, Function<DataTree, ApiResponse> reading) {
         request.answer(tree(request).compose(tree -> {
@@ -140,7 +140,7 @@ public record HttpLoopContext(
         return timed(view.sync());
     }
 
-    /** Now, in ms since 1970 by this server's clock. */
+    /** Returns this server's wall clock, in epoch milliseconds. */
     public long wallClockMs() {
         return WallClock.nowMs();
     }
@@ -153,7 +153,7 @@ public record HttpLoopContext(
         }
     }
 
-    /** Completes when the condition is true; fails when that takes too long. */
+    /** Completes when the condition holds, or fails on a timeout. */
     public Future<Void> awaited(BooleanSupplier condition) {
         Future<Void> awaited = reads.until(condition);
         return timed(awaited).onFailure(late -> reads.forget(awaited));

@@ -17,9 +17,9 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
- * What readers by HTTP have seen of the tree, and what they wait for on one event loop. The answers of one server never
- * go back in time: the next request of a client may come by another connection, to another event loop whose view lags a
- * moment behind. Then it waits until that view has caught up with what any loop has shown. Loop only.
+ * Provides monotonic reads over HTTP and tracks what readers are waiting for on one event loop. A client's next request
+ * may arrive on another event loop whose view lags slightly. That request waits until the view has caught up with what
+ * any loop has exposed. Confined to the event loop.
  */
 public final class HttpReadTracker implements SubscriptionDispatcher.Host, LoopObserver {
     private static final int SURVEYS_MAX = 4;
@@ -31,7 +31,7 @@ public final class HttpReadTracker implements SubscriptionDispatcher.Host, LoopO
     private final Deque<Runnable> queuedSurveys = new ArrayDeque<>();
     private int surveys;
 
-    /** @param shown the newest zxid that was shown by any loop of the server */
+    /** @param shown the highest zxid exposed by any of the server's event loops */
     public HttpReadTracker(LocalTreeView view, AtomicLong shown) {
         this.view = view;
         this.shown = shown;
@@ -40,8 +40,8 @@ public final class HttpReadTracker implements SubscriptionDispatcher.Host, LoopO
     }
 
     /**
-     * Somebody needs to see each transaction at once; {@link #release} ends it. While nobody does, the view of this
-     * loop is lazy, and readers catch up by themselves.
+     * Makes the view apply each transaction immediately, until {@link #release}. Otherwise the view is lazy and readers
+     * catch up on demand.
      */
     @Override
     public void need() {
@@ -55,13 +55,13 @@ public final class HttpReadTracker implements SubscriptionDispatcher.Host, LoopO
         view.setEager(needs > 0);
     }
 
-    /** To be called before a client is told of the tree at this zxid. */
+    /** Must be called before the tree at this zxid is exposed to a client. */
     @Override
     public void show(long zxid) {
         shown.accumulateAndGet(zxid, Math::max);
     }
 
-    /** The present tree, which is no older than what has been shown. Mostly completes at once. */
+    /** Returns the current tree, which is at least as new as any already exposed. Usually completes immediately. */
     public Future<DataTree> tree() {
         view.catchUp();
         long floor = shown.get();
@@ -75,10 +75,10 @@ public final class HttpReadTracker implements SubscriptionDispatcher.Host, LoopO
     }
 
     /**
-     * Waits until a condition is true, which concerns the tree or this server's role in the ensemble. It goes on when
-     * the leader is lost meanwhile, so the caller has to limit the time.
+     * Waits for a condition on the tree or on this server's role. The wait survives the loss of the leader, so the
+     * caller must apply a timeout.
      *
-     * @param condition checked now, and whenever something may have changed
+     * @param condition checked now and after every possible change
      */
     public Future<Void> until(BooleanSupplier condition) {
         if (condition.getAsBoolean()) {
@@ -90,7 +90,7 @@ public final class HttpReadTracker implements SubscriptionDispatcher.Host, LoopO
         return promise.future();
     }
 
-    /** The result of {@link #until} is no longer needed. */
+    /** Cancels a wait started by {@link #until}. */
     public void forget(Future<Void> future) {
         for (Promise<Void> promise : List.copyOf(waiters.keySet())) {
             if (promise.future() == future) {
@@ -127,7 +127,8 @@ public final class HttpReadTracker implements SubscriptionDispatcher.Host, LoopO
     }
 
     @Override
-    public void onCaughtUp(ServerState state) { // not before: the tree shows no transaction earlier
+    public void onCaughtUp(
+            ServerState state) { // Not earlier, because the tree exposes no transaction before this point.
         for (Map.Entry<Promise<Void>, BooleanSupplier> waiter : List.copyOf(waiters.entrySet())) {
             if (waiter.getValue().getAsBoolean()) {
                 remove(waiter.getKey());

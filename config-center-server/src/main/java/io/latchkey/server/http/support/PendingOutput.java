@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The unsent response bodies and events of one event loop. Equal payloads are stored and charged once, however many
- * clients receive them and whichever endpoint encoded them. Loop only.
+ * clients receive them and whichever endpoint encoded them. Confined to the event loop.
  */
 public final class PendingOutput {
     public static final int SWEEP_MS = 500;
@@ -43,7 +43,7 @@ public final class PendingOutput {
      *
      * @param urgent whether the payload may exceed the limit, up to twice its size
      */
-    @SuppressWarnings("ReferenceEquality") // saves the comparison of the contents
+    @SuppressWarnings("ReferenceEquality") // Avoids comparing the contents.
     @Nullable
     Payload retain(Buffer bytes, boolean urgent) {
         for (Payload known : byLength.getOrDefault(bytes.length(), List.of())) {

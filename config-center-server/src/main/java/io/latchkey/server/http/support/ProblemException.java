@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A refusal, as RFC 9457 has it: to throw, or to fail a future with. */
+/** An RFC 9457 problem, to be thrown or to fail a future. */
 public final class ProblemException extends RuntimeException {
     public static final String CONTENT_TYPE = "application/problem+json";
 
@@ -30,11 +30,11 @@ public final class ProblemException extends RuntimeException {
     private final transient Map<String, Object> more;
 
     /**
-     * @param status of HTTP
-     * @param type a name for programs, which never changes
-     * @param title what kind of refusal, for people
-     * @param detail what is wrong this time and what to do
-     * @param more members beside these
+     * @param status the HTTP status code
+     * @param type a stable, machine-readable name
+     * @param title a human-readable summary of the type
+     * @param detail the specific error and its fix
+     * @param more extension members
      */
     private ProblemException(int status, String type, String title, String detail, Map<String, Object> more) {
         super(detail, null, false, false);
@@ -45,9 +45,9 @@ public final class ProblemException extends RuntimeException {
     }
 
     /**
-     * What clients are told of a failure.
+     * Converts a failure to the problem reported to clients.
      *
-     * @param writing whether something may have been changed
+     * @param writing whether the request may have changed something
      */
     public static ProblemException of(Throwable failure, boolean writing) {
         if (failure instanceof ProblemException refusal) {
@@ -114,7 +114,7 @@ public final class ProblemException extends RuntimeException {
         };
     }
 
-    /** The problem for an error that vertx-web itself has found. */
+    /** Returns the problem for an error that vertx-web detected. */
     public static ProblemException ofStatus(int status) {
         return status == 404
                 ? notFound("unknown API path; see /openapi.yaml")
@@ -133,7 +133,7 @@ public final class ProblemException extends RuntimeException {
         return of(400, "bad-request", "Bad request", detail);
     }
 
-    /** Somebody uses {@code http://} where {@code https://} is right, or the other way round. */
+    /** The client used {@code http://} instead of {@code https://}, or vice versa. */
     public static ProblemException otherScheme(String detail) {
         return of(400, "other-scheme", "TLS mismatch", detail);
     }
@@ -146,7 +146,7 @@ public final class ProblemException extends RuntimeException {
         return of(401, "admin-key-required", "Admin key required", detail).naming(key);
     }
 
-    /** The same problem, with the place of the admin key on the server's machine. */
+    /** Returns a copy that includes the location of the admin key on the server's host. */
     ProblemException naming(AdminKey key) {
         return key.file() == null
                 ? this
@@ -158,17 +158,17 @@ public final class ProblemException extends RuntimeException {
                         Map.of("keyFile", key.file().toString()));
     }
 
-    /** The request has no credentials, or none that count. */
+    /** The request has no valid credentials. */
     public static ProblemException signIn(String detail) {
         return of(401, "sign-in-required", "Authentication required", detail);
     }
 
-    /** The server knows who sent the request, and this identity is not allowed to do it. */
+    /** The caller is authenticated but lacks the permission. */
     public static ProblemException notAllowed(String detail) {
         return of(403, "not-allowed", "Permission denied", detail);
     }
 
-    /** Somebody who has signed in gives a wrong old password. */
+    /** An authenticated user supplied a wrong old password. */
     public static ProblemException wrongPassword(String detail) {
         return of(403, "wrong-password", "Incorrect password", detail);
     }
@@ -197,7 +197,7 @@ public final class ProblemException extends RuntimeException {
         return of(409, "conflict", "Conflict with the current state", detail);
     }
 
-    /** @param longestMs how long a token can live that this visitor makes */
+    /** @param longestMs the maximum lifetime of a token created by this caller */
     public static ProblemException outlivesMaker(long longestMs) {
         return new ProblemException(
                 409,
@@ -208,7 +208,7 @@ public final class ProblemException extends RuntimeException {
                 Map.of("longestMs", longestMs));
     }
 
-    /** @param holder who holds the lock, as lists of locks have him; null if it was given back just now */
+    /** @param holder the lock holder as shown in lock lists, or null if the lock was just released */
     public static ProblemException held(String detail, @Nullable JsonObject holder, int waiting) {
         Map<String, Object> more =
                 holder == null ? Map.of("waiting", waiting) : Map.of("holder", holder, "waiting", waiting);
@@ -266,7 +266,7 @@ public final class ProblemException extends RuntimeException {
                         + " committed; read the current state before retrying");
     }
 
-    /** @param cluster another one, which was asked */
+    /** @param cluster the remote cluster that the request was sent to */
     public static ProblemException elsewhere(String cluster, int status, String type, String title, String detail) {
         return new ProblemException(status, type, title, detail, Map.of("cluster", cluster));
     }
@@ -275,7 +275,7 @@ public final class ProblemException extends RuntimeException {
         return new ProblemException(status, type, title, detail, Map.of());
     }
 
-    /** Whether trying again later may help. */
+    /** Returns whether a retry may succeed. */
     public boolean temporary() {
         return status == 503;
     }

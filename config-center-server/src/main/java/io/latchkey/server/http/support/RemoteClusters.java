@@ -7,10 +7,10 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Clusters that an administrator has named.
+ * The other clusters that an administrator has configured.
  *
- * @param addresses of their admin UIs, by name, without a slash at the end
- * @param authority who signs their certificates; null for those whom Java trusts
+ * @param addresses their admin UI URLs by name, without a trailing slash
+ * @param authority the CA of their certificates, or null for the JVM truststore
  */
 public record RemoteClusters(
         SortedMap<String, URI> addresses, @Nullable KeyStoreSource authority) {

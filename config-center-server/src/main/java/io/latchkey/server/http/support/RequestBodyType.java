@@ -5,21 +5,21 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an operation accepts as the body of a request. This is checked by the headers, before the body is read, so the
- * answer is the same for a body of any size.
+ * The request body that an operation accepts. It is checked from the headers before the body is read, so the response
+ * does not depend on the body's size.
  */
 public enum RequestBodyType {
-    /** No body. If there is one all the same, it is ignored. */
+    /** No body. Any body is ignored. */
     NONE(false),
     JSON(false),
     /** JSON with the values of several keys. */
     VALUES(true),
     /**
-     * As web pages send it, with the value of a key, or nothing if all is in the address; only clients of other
-     * configuration centers do that.
+     * A form with a key's value, or no body if everything is in the URL. Used only by clients of other configuration
+     * centers.
      */
     FORM(true),
-    /** The value of a key, byte for byte. */
+    /** The raw bytes of a key's value. */
     VALUE(false);
 
     static final String JSON_TYPE = "application/json";
@@ -62,7 +62,7 @@ public enum RequestBodyType {
         }
     }
 
-    /** Bytes of the longest body. */
+    /** Returns the maximum body size, in bytes. */
     public int bytesMax(HttpLimits limits) {
         return isLong ? limits.releaseBytesMax() : limits.valueBytesMax();
     }

@@ -151,7 +151,7 @@ public final class RequestLimiter {
         }
         try {
             long bytes = Long.parseLong(length);
-            return bytes > bytesMax ? 0 : Math.max(0, bytes); // a longer body is rejected without being read
+            return bytes > bytesMax ? 0 : Math.max(0, bytes); // A longer body is rejected without being read.
         } catch (NumberFormatException e) {
             return bytesMax;
         }

@@ -4,14 +4,14 @@ import io.latchkey.server.common.TraceLogContext;
 import io.latchkey.server.config.TraceContext;
 import io.vertx.ext.web.RoutingContext;
 
-/** Which trace a request belongs to, for its answer and for what is logged meanwhile. */
+/** Tracks a request's trace context, for the response and for log lines. */
 public final class RequestTrace {
     private static final String TRACE = "trace";
     private static final TraceLogContext NO_TRACE = new TraceLogContext(null);
 
     private RequestTrace() {}
 
-    /** Reads it, and lets the request go on. */
+    /** Reads the trace header and passes the request on. */
     public static void take(RoutingContext context) {
         String trace = TraceContext.read(context.request().getHeader(TraceContext.HEADER));
         if (trace != null) {
@@ -21,7 +21,7 @@ public final class RequestTrace {
         of(context).during(context::next);
     }
 
-    /** To be used wherever a request goes on after it had to wait. */
+    /** Returns the context to restore whenever a request resumes after an asynchronous step. */
     public static TraceLogContext of(RoutingContext context) {
         return context.get(TRACE, NO_TRACE);
     }

@@ -5,21 +5,20 @@ import io.latchkey.server.security.authz.Resource;
 import java.util.function.Function;
 
 /**
- * What the sender of a request must be allowed to do. Each {@link Endpoint} has one, so that no operation can be served
- * without a check.
+ * The permission that a request requires. Every {@link Endpoint} has one, so no operation can be served unchecked.
  *
- * @param target of the verb, as the request names it
+ * @param target extracts the resource from the request
  */
 public record RequiredPermission(Kind kind, Action verb, Function<ApiRequest, Resource> target) {
-    /** How much of the target the sender must be allowed to use. */
+    /** How much of the resource the permission must cover. */
     public enum Kind {
-        /** Nothing: everybody gets an answer. */
+        /** No permission is required. */
         NOTHING,
-        /** The sender must have signed in; the operation itself checks the rest. */
+        /** The caller must be authenticated. The operation checks the rest. */
         SIGNED_IN,
-        /** All of the target. */
+        /** The whole resource. */
         ALL,
-        /** Something at or below the target. The operation leaves out what the sender may not see. */
+        /** Something at or under the resource. The operation omits what the caller may not see. */
         SOME
     }
 
@@ -28,7 +27,7 @@ public record RequiredPermission(Kind kind, Action verb, Function<ApiRequest, Re
     public static final RequiredPermission SIGNED_IN =
             new RequiredPermission(Kind.SIGNED_IN, Action.READ, request -> Resource.ENSEMBLE);
 
-    /** The operation checks the rights itself, since the target is in the body. */
+    /** The operation checks the permission itself, because the resource is in the body. */
     public static RequiredPermission inside(Action verb) {
         return new RequiredPermission(Kind.SIGNED_IN, verb, request -> Resource.ENSEMBLE);
     }
@@ -41,12 +40,12 @@ public record RequiredPermission(Kind kind, Action verb, Function<ApiRequest, Re
         return new RequiredPermission(Kind.ALL, verb, request -> Resource.namespace(request.namespace()));
     }
 
-    /** Some keys of a namespace. */
+    /** Requires access to some keys of a namespace. */
     public static RequiredPermission someKeys() {
         return someKeys(Action.READ);
     }
 
-    /** Some keys of a namespace; the operation checks which, since they are in the body. */
+    /** Requires access to some keys of a namespace. The operation checks which, because they are in the body. */
     public static RequiredPermission someKeys(Action verb) {
         return new RequiredPermission(Kind.SOME, verb, request -> Resource.namespace(request.namespace()));
     }
@@ -58,7 +57,7 @@ public record RequiredPermission(Kind kind, Action verb, Function<ApiRequest, Re
                 request -> Resource.key(request.key().namespace(), request.key().key()));
     }
 
-    /** All locks. */
+    /** Requires access to all locks. */
     public static RequiredPermission locks(Action verb) {
         return new RequiredPermission(Kind.ALL, verb, request -> Resource.lock(""));
     }

@@ -8,8 +8,8 @@ import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends a large response body or an event stream in slices. The network layer copies each write off the heap, so writing
- * a payload whole would cost one copy per recipient. Loop only.
+ * Sends a large response body or an event stream in slices. The network layer copies each write off the heap, so
+ * writing a payload whole would cost one copy per recipient. Confined to the event loop.
  */
 public final class ResponseQueue {
     /** The maximum number of bytes that are written but not yet accepted by the socket. */
@@ -111,12 +111,12 @@ public final class ResponseQueue {
 
     private void pump() {
         if (pumping) {
-            return; // a write has completed synchronously
+            return; // A write has completed synchronously.
         }
         pumping = true;
         try {
             while (!discarded && !unwritten.isEmpty() && !response.closed() && writeSlice()) {
-                // continues until the window is full
+                // Continue until the window is full.
             }
             if (response.closed()) {
                 discard();

@@ -9,7 +9,7 @@ import io.vertx.ext.web.RoutingContext;
 /** Sends response bodies and problems. */
 public final class Responses {
     private static final String RETRY_AFTER_SECONDS = "1";
-    /** An error code of HTTP/2. */
+    /** The HTTP/2 error code. */
     private static final long INTERNAL_ERROR = 2;
 
     private Responses() {}
@@ -42,7 +42,7 @@ public final class Responses {
         }
     }
 
-    /** Breaks off an answer when it is too late for an error status: a broken answer must not look complete. */
+    /** Aborts a response when it is too late for an error status, so that it does not look complete. */
     public static void breakOff(HttpServerResponse response) {
         response.reset(INTERNAL_ERROR);
     }

@@ -11,8 +11,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Proxies that tell truly how and from where they were called. Everybody can send such headers, so they count from
- * these alone.
+ * The proxies whose forwarding headers are trusted. Any client can send such headers, so they are ignored from all
+ * other sources.
  */
 public record TrustedProxies(List<IpSubnetFilterRule> networks) {
     public static final TrustedProxies NONE = new TrustedProxies(List.of());
@@ -24,8 +24,8 @@ public record TrustedProxies(List<IpSubnetFilterRule> networks) {
     private static final int BITS_V6 = 128;
 
     /**
-     * @param networks addresses like {@code 10.0.0.5}, and networks like {@code 10.0.0.0/8}
-     * @throws IllegalArgumentException if one of them is neither
+     * @param networks addresses such as {@code 10.0.0.5} and networks such as {@code 10.0.0.0/8}
+     * @throws IllegalArgumentException if an entry is neither
      */
     public static TrustedProxies of(Collection<String> networks) {
         return new TrustedProxies(networks.stream().map(TrustedProxies::network).toList());
@@ -77,7 +77,7 @@ public record TrustedProxies(List<IpSubnetFilterRule> networks) {
         return !parts.matches() ? hop : parts.group(1) != null ? parts.group(1) : parts.group(2);
     }
 
-    /** Whether whoever calls uses TLS, if only as far as a trusted proxy. */
+    /** Returns whether the client uses TLS, at least as far as a trusted proxy. */
     public boolean encrypted(HttpServerRequest request) {
         return request.isSSL()
                 || ("https".equalsIgnoreCase(request.getHeader(SCHEME))

@@ -1,4 +1,4 @@
-/** What every operation of the HTTP API needs: requests, replies, problems, who asks and what he may do. */
+/** Infrastructure shared by all HTTP operations: requests, responses, problems, authentication and authorization. */
 @NullMarked
 package io.latchkey.server.http.support;
 

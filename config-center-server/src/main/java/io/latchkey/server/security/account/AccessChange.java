@@ -31,17 +31,20 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A change of who may do what, as requests for one transaction. All of them are conditional on the version of
- * {@link AccessStore#ROOT}, so each is decided on the rights that it changes. Otherwise two changes at a time could
- * remove the last administrator together.
+ * A change to users, roles or tokens, expressed as the requests of one transaction. The requests are conditional on the
+ * version of {@link AccessStore#ROOT}, so each change is validated against the policy that it modifies. Otherwise two
+ * concurrent changes could together remove the last administrator.
  */
 public final class AccessChange {
-    /** The ACL of nodes that nobody may use by the client port: no password has that hash. */
+    /** The ACL of znodes that are inaccessible on the client port. No password has this hash. */
     public static final List<Acl> SERVER_ONLY = List.of(new Acl(Acl.ALL, new Id("digest", "latchkey:-")));
 
-    /** How many valid tokens for applications somebody may have made, with those that these tokens have made. */
+    /** The maximum number of valid application tokens per creator, including tokens created with those tokens. */
     public static final int TOKENS_MAX = 1_000;
-    /** How many valid tokens may sign in one user. One more ends the oldest, so that nobody is shut out. */
+    /**
+     * The maximum number of valid personal tokens per user. Exceeding it ends the oldest token, so the user is never
+     * locked out.
+     */
     public static final int PERSONAL_TOKENS_MAX = 100;
 
     private static final int TIDIED_MAX = 100;
@@ -57,13 +60,13 @@ public final class AccessChange {
         families = new TokenLineage(rights);
     }
 
-    /** What is to be changed. */
+    /** Describes the change to apply. */
     public interface Plan {
-        /** @throws AccessChangeException if it can't be done as things are */
+        /** @throws AccessChangeException if the change is not possible in the current state */
         void add(AccessChange change);
     }
 
-    /** The requests of a plan; empty if there is nothing to do. */
+    /** Returns the requests for a plan, or an empty list if there is nothing to do. */
     public static List<Request> plan(DataTree tree, Plan plan) {
         AccessChange change = new AccessChange(tree);
         plan.add(change);
@@ -74,7 +77,7 @@ public final class AccessChange {
         return rights;
     }
 
-    /** Refuses the change if who wants it proved something that no longer counts. */
+    /** Rejects the change if the caller's credential is no longer valid. */
     public void require(Authentication proof) {
         String why = proof.whyInvalid(tree, rights);
         if (why != null) {
@@ -83,15 +86,15 @@ public final class AccessChange {
     }
 
     /**
-     * Refuses the change if somebody else has set the user since.
+     * Rejects the change if the user was modified concurrently.
      *
-     * @param seen the version then, -1 if nobody says it
+     * @param seen the expected version, or -1 for any
      */
     public void requireSeenUser(String name, int seen) {
         requireSeen("user '" + name + "'", AccessStore.versionOfUser(tree, name), seen);
     }
 
-    /** The same for a role. */
+    /** Rejects the change if the role was modified concurrently. */
     public void requireSeenRole(String name, int seen) {
         requireSeen("role '" + name + "'", AccessStore.versionOfRole(tree, name), seen);
     }
@@ -104,7 +107,7 @@ public final class AccessChange {
         }
     }
 
-    /** A new password, and being disabled, end all by which the user has signed in. */
+    /** Stores the user. Changing the password or disabling the user ends all of the user's sign-ins. */
     public void put(User user) {
         put(List.of(user));
     }
@@ -123,11 +126,11 @@ public final class AccessChange {
     }
 
     /**
-     * Ends all by which a human is signed in, whatever names he has: browsers, his own tokens, and sessions of clients.
-     * Tokens of applications go on.
+     * Ends a person's browser sessions, personal tokens and client sessions under all linked user names. Application
+     * tokens remain valid.
      *
-     * @param disable whether he is let in no more
-     * @return his names
+     * @param disable whether to also disable the users
+     * @return the person's user names
      */
     public Set<String> signOut(String name, boolean disable) {
         if (rights.user(name) == null) {
@@ -142,17 +145,17 @@ public final class AccessChange {
         return names;
     }
 
-    /** Ends the sign-ins of browsers and the user's own tokens. Tokens of applications go on. */
+    /** Ends the user's browser sessions and personal tokens. Application tokens remain valid. */
     private void endSignIns(String user) {
         remove(families.ofUser(user));
         AccessStore.sessionsOf(tree, user).forEach(requests::delete);
     }
 
     /**
-     * Makes a user of somebody whom the provider has let in, or gives him the roles that he has there now. Nobody else
-     * becomes that user, and this person becomes no user who was there before.
+     * Creates a user for a person authenticated by the identity provider, or updates that user's roles. No other person
+     * can become this user, and this person never takes over an existing user.
      *
-     * @param name as the provider says; others may have it here
+     * @param name the name from the provider, which may already be taken locally
      */
     public void person(OidcUser who, String name, List<String> roles) {
         User there = rights.user(who.account());
@@ -174,8 +177,8 @@ public final class AccessChange {
     }
 
     /**
-     * The provider lets somebody in no more: he loses his roles, his sign-ins and his own tokens. Nothing happens to
-     * somebody who was never here.
+     * Removes the roles, sessions and personal tokens of a person that the provider no longer accepts. Does nothing for
+     * an unknown account.
      */
     public void expel(ProviderAccount account) {
         User there = rights.user(account);
@@ -204,14 +207,14 @@ public final class AccessChange {
         put(new User(free, null, null, roles, false, 0, who));
         String path = OidcAccounts.path(account);
         if (tree.node(path) != null) {
-            requests.delete(path); // of a user whom an earlier release has removed
+            requests.delete(path); // Left over from a user that an earlier release removed.
         }
         requests.add(OidcAccounts.PATH, OidcAccounts.name(account), OidcAccounts.encode(free, who));
     }
 
     /**
-     * Whether somebody who seems to be new may be that user: an earlier release has not noted who is a person, and the
-     * provider may have had another address then.
+     * Returns whether an apparently new account may belong to the user. Earlier releases did not record which users
+     * came from the provider, and the provider's URL may have changed since.
      */
     private static boolean mayBe(User user, ProviderAccount account, String name) {
         ProviderAccount before = user.account();
@@ -219,10 +222,11 @@ public final class AccessChange {
     }
 
     /**
-     * Says that two users are one human.
+     * Links two users as the same person.
      *
-     * @param as the other one; the same name if nobody else is this human; empty to leave it to the names again
-     * @param by who says it
+     * @param as the other user; the same name to mark the user as distinct from all others; or empty to match by name
+     *     again
+     * @param by the caller
      */
     public void samePerson(String user, String as, Identity by) {
         if (!as.isEmpty() && !as.equals(user) && rights.user(as) == null) {
@@ -265,7 +269,7 @@ public final class AccessChange {
         }
     }
 
-    /** Revokes the tokens that a user has made for applications. */
+    /** Revokes the application tokens that the user created. */
     public void removeTokensOf(String user) {
         remove(families.ofMaker(user));
     }
@@ -313,7 +317,7 @@ public final class AccessChange {
         requests.store(AccessStore.TOKENS, token.id(), AccessStore.encode(token));
     }
 
-    /** Makes room for one more token of a user. */
+    /** Ends the user's oldest token if needed to stay within the limit. */
     private void endOldest(Token next) {
         List<Token> own = families.ofUser(next.user());
         List<Token> others = own.stream()
@@ -329,7 +333,7 @@ public final class AccessChange {
         }
     }
 
-    /** Revokes a token, and all that were made with it. */
+    /** Revokes a token and all tokens created with it. */
     public void removeToken(String id) {
         Token token = rights.token(id);
         if (token == null) {
@@ -343,7 +347,9 @@ public final class AccessChange {
         families.with(tokens).forEach(token -> requests.remove(AccessStore.TOKENS, token.id()));
     }
 
-    /** A session changes nobody's rights, so the version of {@link AccessStore#ROOT} stays. */
+    /**
+     * Stores a session. Sessions do not affect permissions, so the version of {@link AccessStore#ROOT} is unchanged.
+     */
     public void put(String secret, LoginSession session) {
         requests.add(AccessStore.SESSIONS, TokenFormat.hash(secret), AccessStore.encode(session));
     }
@@ -356,8 +362,8 @@ public final class AccessChange {
     }
 
     /**
-     * Ends tokens and browsers' sign-ins whose time is over, and with each token all that were made with it. Tokens
-     * stay in the list for a while, so that people see why an application is refused.
+     * Ends expired tokens, the tokens created with them, and expired browser sessions. Ended tokens stay listed for a
+     * while, so that users can see why an application is rejected.
      */
     public void endOverdue(long nowMs, CredentialReaper.Limits limits) {
         List<Token> due = families.due(nowMs, limits.unseenDays()).stream()
@@ -376,14 +382,14 @@ public final class AccessChange {
         AccessStore.overdueSessions(tree, nowMs, limits.idleMs(), TIDIED_MAX).forEach(requests::delete);
     }
 
-    /** From now on it counts when the provider has last let in somebody who was here before an upgrade. */
+    /** Starts tracking the last provider sign-in of a user who existed before an upgrade. */
     private void beginToCount(User user, long nowMs) {
         OidcUser before = Objects.requireNonNull(user.person());
         OidcUser now = new OidcUser(before.account(), before.names(), TimeUnit.MILLISECONDS.toDays(nowMs));
         requests.change(OidcAccounts.path(now.account()), OidcAccounts.encode(user.name(), now));
     }
 
-    /** Notes the days on which tokens were used, if they are later than those that are known. */
+    /** Records the day on which each token was used, if it is later than the stored day. */
     void noteUses(Map<String, Long> days) {
         TokenUsageTracker.Noted before = TokenUsageTracker.Noted.in(tree);
         long today = days.values().stream().mapToLong(Long::longValue).max().orElse(0);
@@ -406,7 +412,8 @@ public final class AccessChange {
 
     private void requireRole(String name) {
         if (rights.role(name) == null) {
-            throw AccessChangeException.conflict("role '" + name + "' not found"); // others may not see which there are
+            throw AccessChangeException.conflict(
+                    "role '" + name + "' not found"); // The caller may not be allowed to see which roles exist.
         }
     }
 
@@ -418,15 +425,15 @@ public final class AccessChange {
         }
     }
 
-    /** Collects the requests for one transaction that changes nodes below {@link AccessStore#ROOT}. */
+    /** Collects the requests of one transaction that modifies znodes under {@link AccessStore#ROOT}. */
     private final class AccessRequests {
         private final List<Request> all = new ArrayList<>();
-        /** Those that the transaction makes. */
+        /** The parents that this transaction creates. */
         private final Set<String> parents = new HashSet<>();
 
         private boolean touched;
 
-        /** Makes or changes a node that rights depend on. */
+        /** Creates or updates a znode that affects permissions. */
         void store(String parent, String name, byte[] data) {
             touch();
             String path = parent + "/" + name;
@@ -437,13 +444,15 @@ public final class AccessChange {
             }
         }
 
-        /** Removes a node that rights depend on. */
+        /** Deletes a znode that affects permissions. */
         void remove(String parent, String name) {
             touch();
             delete(parent + "/" + name);
         }
 
-        /** Makes a node that changes nobody's rights, so the version of {@link AccessStore#ROOT} stays. */
+        /**
+         * Creates a znode that does not affect permissions, leaving the version of {@link AccessStore#ROOT} unchanged.
+         */
         void add(String parent, String name, byte[] data) {
             if (tree.node(parent) == null && parents.add(parent)) {
                 create(parent, null);
@@ -451,7 +460,7 @@ public final class AccessChange {
             create(parent + "/" + name, data);
         }
 
-        /** Changes a node that changes nobody's rights, unless somebody else has done it since. */
+        /** Updates a znode that does not affect permissions, unless it was modified concurrently. */
         void change(String path, byte[] data) {
             ZNode node = tree.node(path);
             all.add(new Request.SetData(path, data, node == null ? Request.ANY_VERSION : node.version()));

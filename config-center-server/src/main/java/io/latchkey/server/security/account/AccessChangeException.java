@@ -1,6 +1,6 @@
 package io.latchkey.server.security.account;
 
-/** A change of users, roles or tokens that can't be made; the message says why, and what to do. */
+/** Thrown when a change to users, roles or tokens is rejected. The message gives the reason and the fix. */
 public final class AccessChangeException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
@@ -19,7 +19,7 @@ public final class AccessChangeException extends RuntimeException {
         return new AccessChangeException(message, false);
     }
 
-    /** Whether the reason is that a user, role or token does not exist. */
+    /** Returns whether the cause is a user, role or token that does not exist. */
     public boolean isMissing() {
         return missing;
     }

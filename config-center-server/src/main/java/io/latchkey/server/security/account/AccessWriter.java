@@ -43,10 +43,11 @@ public final class AccessWriter {
     }
 
     /**
-     * Loop only.
+     * Applies a change. Confined to the event loop.
      *
-     * @param by who makes the change, for the audit trail
-     * @return the tree just after it; fails with {@link AccessChangeException}, or as {@link LocalTreeView#submit} does
+     * @param by the author of the change, for the audit log
+     * @return the tree immediately after the change; fails with {@link AccessChangeException} or as {@link
+     *     LocalTreeView#submit} does
      */
     public Future<DataTree> perform(RequestAttribution by, AccessChange.Plan plan) {
         Queue<Change> own = queues.get(by.who());

@@ -17,9 +17,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Ends tokens that have expired, and sign-ins of browsers that are old or idle. The leader decides this with a
- * transaction. So all servers agree, whatever their clocks say, and everything ends that was begun with such a token or
- * sign-in. Loop only.
+ * Ends expired tokens, and browser sessions that are too old or idle. The leader does this in a transaction, so that
+ * all servers agree regardless of their clocks and everything that depends on the credential ends with it. Confined to
+ * the event loop.
  */
 public final class CredentialReaper {
     private static final Logger log = LoggerFactory.getLogger(CredentialReaper.class);
@@ -33,18 +33,18 @@ public final class CredentialReaper {
     private boolean ending;
 
     /**
-     * What lasts how long.
+     * Credential lifetimes.
      *
-     * @param idleMs after how long without use the sign-in of a browser ends; 0 for never
-     * @param unseenDays as in {@link TokenLifetimePolicy}
+     * @param idleMs the idle timeout of a browser session, or 0 for none
+     * @param unseenDays see {@link TokenLifetimePolicy}
      */
     public record Limits(long idleMs, int unseenDays) {}
 
     /**
-     * Ends nothing until {@link #look} is called.
+     * Nothing expires until {@link #look} is called.
      *
-     * @param wallMs time of day, in ms since 1970
-     * @param nanos as {@link System#nanoTime}
+     * @param wallMs the wall clock, in epoch milliseconds
+     * @param nanos a clock like {@link System#nanoTime}
      */
     public CredentialReaper(LocalTreeView view, Limits limits, LongSupplier wallMs, LongSupplier nanos) {
         this(view, limits, new SteadyTime(wallMs, nanos, new ActiveAlerts()));
@@ -58,9 +58,9 @@ public final class CredentialReaper {
     }
 
     /**
-     * Calls {@link #look} every few seconds on this loop, as long as Vert.x runs.
+     * Calls {@link #look} every few seconds on the given event loop, until Vert.x closes.
      *
-     * @param attention is told when the clock has jumped
+     * @param attention receives an alert when the clock jumps
      */
     public static void end(Vertx vertx, Context loop, ZabServer engine, Limits limits, ActiveAlerts attention) {
         LocalTreeView view = LocalTreeView.attach(loop, engine);
@@ -80,7 +80,7 @@ public final class CredentialReaper {
                         .isEmpty();
     }
 
-    /** Ends everything that is overdue, if this server leads. */
+    /** Ends all expired credentials if this server is the leader. */
     public Future<?> look() {
         long nowMs = time.nowMs();
         view.catchUp();
@@ -100,9 +100,8 @@ public final class CredentialReaper {
     }
 
     /**
-     * The time of day without its jumps. One server uses it to decide for all servers what has ended. When the clock
-     * has jumped, the time goes on as before for a day, so that somebody can put the clock right. Belongs to one
-     * thread.
+     * A wall clock that filters out jumps, because one server decides expiry for the whole cluster. After a jump, it
+     * keeps to the previous time for a day, so that an operator can correct the clock. Confined to one thread.
      */
     static final class SteadyTime {
         private static final Logger log = LoggerFactory.getLogger(SteadyTime.class);
@@ -113,18 +112,18 @@ public final class CredentialReaper {
         private final LongSupplier wallMs;
         private final LongSupplier nanos;
         private final ActiveAlerts attention;
-        /** The time of day minus the time of the clock that never jumps. */
+        /** Wall-clock time minus monotonic time. */
         private long offsetMs;
 
         private boolean doubts;
         private long doubtsSinceMs;
 
         /**
-         * Takes the present time of day as right.
+         * Assumes that the current wall-clock time is correct.
          *
-         * @param wallMs since 1970
-         * @param nanos a clock that never jumps; it may start anywhere
-         * @param attention is told of a jump for as long as the time of before counts
+         * @param wallMs the wall clock, in epoch milliseconds
+         * @param nanos a monotonic clock with an arbitrary origin
+         * @param attention holds an alert while a jump is being ignored
          */
         SteadyTime(LongSupplier wallMs, LongSupplier nanos, ActiveAlerts attention) {
             this.attention = attention;
@@ -137,7 +136,7 @@ public final class CredentialReaper {
             return TimeUnit.NANOSECONDS.toMillis(nanos.getAsLong());
         }
 
-        /** Has to be called often: it sees a jump only as a difference from the call before. */
+        /** Must be called frequently, because a jump is detected only relative to the previous call. */
         long nowMs() {
             long elapsedMs = elapsedMs();
             long offsetNowMs = wallMs.getAsLong() - elapsedMs;

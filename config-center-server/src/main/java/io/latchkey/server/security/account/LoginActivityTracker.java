@@ -12,20 +12,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells the leader which sign-ins of browsers are used, so that they do not end as idle. It does so a few times in the
- * idle time that is allowed, not at each request. Loop only.
+ * Reports browser session activity to the leader, so that active sessions do not expire as idle. Reports are sent a few
+ * times per idle timeout, not on every request. Confined to the event loop.
  */
 public final class LoginActivityTracker {
     private static final Logger log = LoggerFactory.getLogger(LoginActivityTracker.class);
     private static final int TOLD_MAX = 10_000;
-    /** How often the use of a session is reported in the time after which an unused session ends. */
+    /** The number of reports per idle timeout. */
     private static final int PARTS = 10;
 
     private final LocalTreeView view;
     private final boolean idles;
     private final Cache<String, Boolean> told;
 
-    /** @param idleMs after how long without use a session ends; 0 for never */
+    /** @param idleMs the idle timeout, or 0 for none */
     public LoginActivityTracker(LocalTreeView view, long idleMs) {
         this.view = view;
         this.idles = idleMs > 0;
@@ -35,7 +35,7 @@ public final class LoginActivityTracker {
                 .build();
     }
 
-    /** Somebody has used this sign-in of a browser. */
+    /** Records a use of the browser session. */
     public void used(Authentication session) {
         if (!idles || told.getIfPresent(session.detail()) != null) {
             return;

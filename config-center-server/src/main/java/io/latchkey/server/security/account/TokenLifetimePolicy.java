@@ -7,27 +7,27 @@ import io.latchkey.server.security.authz.User;
 import java.util.concurrent.TimeUnit;
 
 /**
- * How long tokens live.
+ * The token lifetime policy.
  *
- * @param days of a new token whose maker does not say how long
- * @param daysMax of any new token; 0 if its maker may choose, and also make one without an end
- * @param unseenDays after which people of the company's provider have to sign in there again, or lose their own tokens;
- *     0 for never
+ * @param days the default lifetime of a new token
+ * @param daysMax the maximum lifetime of a new token, or 0 to allow any, including non-expiring tokens
+ * @param unseenDays the period within which SSO users must sign in again to keep their personal tokens, or 0 for no
+ *     limit
  */
 public record TokenLifetimePolicy(int days, int daysMax, int unseenDays) {
-    /** More than any certificate lives. */
+    /** Longer than the lifetime of any certificate. */
     public static final int DAYS_MAX = 3_650;
 
     public static final TokenLifetimePolicy USUAL = new TokenLifetimePolicy(365, 0, 7);
 
-    /** Of a token whose maker does not say how long. */
+    /** Returns the default lifetime. */
     public long usualMs() {
         return Math.min(TimeUnit.DAYS.toMillis(days), longestMs());
     }
 
     /**
-     * When a token ends as things are, since 1970; 0 if it does not. The end of somebody's own token moves with each
-     * sign-in of his with the company's provider.
+     * Returns the token's current expiry time in epoch milliseconds, or 0 if it does not expire. Each SSO sign-in
+     * extends the user's personal tokens.
      */
     public long endMs(Token token, AccessPolicy rights) {
         User user = rights.user(token.user());
@@ -39,7 +39,7 @@ public record TokenLifetimePolicy(int days, int daysMax, int unseenDays) {
         return token.expiresMs() == 0 ? unseenMs : Math.min(unseenMs, token.expiresMs());
     }
 
-    /** {@link Long#MAX_VALUE} if a token needs no end. */
+    /** Returns the maximum lifetime, or {@link Long#MAX_VALUE} if non-expiring tokens are allowed. */
     public long longestMs() {
         return daysMax == 0 ? Long.MAX_VALUE : TimeUnit.DAYS.toMillis(daysMax);
     }

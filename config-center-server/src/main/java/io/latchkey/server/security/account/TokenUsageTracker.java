@@ -21,8 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Notes on which days tokens are used: one server for all that it hears of in a minute, and each token once a day. Any
- * thread may note a use.
+ * Records the days on which tokens are used. Each server batches its observations once a minute and writes each token
+ * at most once a day. Recording a use is thread-safe.
  */
 public final class TokenUsageTracker {
     private static final Logger log = LoggerFactory.getLogger(TokenUsageTracker.class);
@@ -33,7 +33,10 @@ public final class TokenUsageTracker {
 
     public TokenUsageTracker() {}
 
-    /** Somebody shows this proof, or is still connected by it; nothing happens if it is no token. */
+    /**
+     * Records that a credential was presented or is still in use by a connection. Ignores credentials other than
+     * tokens.
+     */
     public void used(Authentication proof, long nowMs) {
         if (proof.means() != Authentication.Means.TOKEN) {
             return;
@@ -42,14 +45,14 @@ public final class TokenUsageTracker {
         Long known = days.get(proof.detail());
         if (known == null || known < today) {
             if (days.size() >= TOKENS_MAX) {
-                days.clear(); // many are gone; the others are noted again when they are used
+                days.clear(); // Many are obsolete, and the rest are recorded again on their next use.
             }
             days.put(proof.detail(), today);
             changed.set(true);
         }
     }
 
-    /** Writes what is new. On the view's loop. */
+    /** Writes the new observations. Call on the view's event loop. */
     public Future<?> flush(LocalTreeView view) {
         if (!view.state().serving() || !changed.compareAndSet(true, false)) {
             return Future.succeededFuture();
@@ -64,15 +67,13 @@ public final class TokenUsageTracker {
     }
 
     /**
-     * What a tree knows of it.
+     * The usage data stored in a tree.
      *
-     * @param sinceDay on which the servers have begun to note uses, counted from 1970; 0 if they have not
-     * @param days on which tokens were used last, by their ids
+     * @param sinceDay the epoch day on which tracking started, or 0 if it has not
+     * @param days the day of last use, by token ID
      */
     public record Noted(long sinceDay, Map<String, Long> days) {
-        /**
-         * One node for all: servers of earlier releases would record each change of a node below it in the audit trail.
-         */
+        /** A single znode holds all tokens, because earlier releases would audit each change to a child znode. */
         static final String NAME = "uses";
 
         private static final String PATH = AccessStore.ROOT + "/" + NAME;
@@ -88,10 +89,10 @@ public final class TokenUsageTracker {
         }
 
         /**
-         * The same with later uses, and without tokens that are gone.
+         * Returns a copy with the later uses added and deleted tokens removed.
          *
-         * @param today for what was not noted before; if there are more tokens than there is room for, nobody may say
-         *     of one that it was not used
+         * @param today the start of tracking for data not recorded before; if there are more tokens than fit, none may
+         *     be reported as unused
          */
         Noted with(Map<String, Long> later, AccessPolicy rights, long today) {
             Map<String, Long> all = new HashMap<>(days);
@@ -112,7 +113,7 @@ public final class TokenUsageTracker {
             return AccessStore.bytes(new JsonObject().put(SINCE, sinceDay).put(DAYS, stored));
         }
 
-        /** For how many days nobody has used a token, as far as the servers know. */
+        /** Returns the number of days for which the token is known to have been unused. */
         public long unusedDays(Token token, long today) {
             long made = TimeUnit.MILLISECONDS.toDays(token.madeMs());
             long last = Math.max(days.getOrDefault(token.id(), 0L), Math.max(made, sinceDay));
@@ -120,16 +121,16 @@ public final class TokenUsageTracker {
         }
     }
 
-    /** Tells which tokens nobody may need any more. */
+    /** Finds tokens that may no longer be needed. */
     public static final class TokenCensus {
-        /** Whom the company's provider has not let in for so long is taken for gone. */
+        /** A user without an SSO sign-in for this many days is presumed to have left. */
         private static final int GONE_DAYS = 90;
 
         private final TokenLineage families;
         private final TokenUsageTracker.Noted uses;
         private final long nowMs;
 
-        /** @param rights of that tree */
+        /** @param rights the policy of that tree */
         public TokenCensus(DataTree tree, AccessPolicy rights, long nowMs) {
             this.families = new TokenLineage(rights);
             this.uses = TokenUsageTracker.Noted.in(tree);
@@ -137,11 +138,11 @@ public final class TokenUsageTracker {
         }
 
         /**
-         * What is known of a token.
+         * The usage of a token.
          *
-         * @param lastUsedMs the beginning of the day on which it was used last, since 1970; null if no use was noted
-         * @param unusedDays for how many days nobody has used it; 0 if the servers don't know it yet
-         * @param makerGone whether who has made it can't sign in any more, or has not done so for long
+         * @param lastUsedMs the start of the day of last use in epoch milliseconds, or null if no use was recorded
+         * @param unusedDays the days since its last use, or 0 if not yet known
+         * @param makerGone whether its creator can no longer sign in or has long been inactive
          */
         public record State(@Nullable Long lastUsedMs, long unusedDays, boolean makerGone) {}
 

@@ -24,9 +24,8 @@ import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks passwords and makes their hashes, for all ports of a server, on two threads of its own. A right password is
- * remembered, under a key of this process, until the user changes. Otherwise it would take minutes when all clients
- * connect again at once. Any thread.
+ * Verifies and hashes passwords for all ports of a server, on two dedicated threads. A correct password is cached under
+ * a per-process key until the user changes; otherwise a mass reconnect would take minutes. Thread-safe.
  */
 public final class PasswordChecker {
     private static final int THREADS = 2;
@@ -38,9 +37,7 @@ public final class PasswordChecker {
     private final WorkerExecutor workers;
     private final int rounds;
     private final PasswordHash.Hashing hashing;
-    /**
-     * A hash that fits no password. It is checked for unknown users, who cost as much as known ones.
-     */
+    /** A hash that matches no password. It is checked for unknown users, so that they take as long as known ones. */
     private final String nobodys;
 
     private final SecureRandom random = new SecureRandom();
@@ -70,32 +67,32 @@ public final class PasswordChecker {
     /** The result of checking a password. */
     public enum Outcome {
         RIGHT,
-        /** The user is unknown or disabled, or the password is wrong; the client is not told which. */
+        /** The user is unknown or disabled, or the password is wrong. The client cannot distinguish these. */
         WRONG,
-        /** This address has guessed too often; the password was not looked at. */
+        /** The address has too many failed attempts. The password was not checked. */
         TOO_MANY,
-        /** Too many passwords are being checked already. */
+        /** Too many password checks are in progress. */
         BUSY
     }
 
     /**
-     * Who wants to sign in.
+     * A sign-in attempt.
      *
-     * @param address the client's
-     * @param door the way by which it came, for the audit trail
+     * @param address the client's address
+     * @param door the channel, for the audit log
      */
     public record Attempt(String name, String address, String door, long nowMs) {}
 
-    /** @param user who that is, as he was when the password was checked; null if there is no user of that name */
+    /** @param user the user at the time of the check, or null if there is no such user */
     public record Result(Outcome outcome, @Nullable User user) {}
 
-    /** Whether a password is that of a user. */
+    /** Verifies a user's password. */
     public interface Comparison {
-        /** Null if too many passwords are being checked already. */
+        /** Returns null if too many password checks are in progress. */
         Future<@Nullable Boolean> fits(AccessPolicy rights);
     }
 
-    /** The same as {@link #check(Attempt, String, AccessPolicy, Supplier)}, for rights that are the newest. */
+    /** Like {@link #check(Attempt, String, AccessPolicy, Supplier)}, for a policy known to be current. */
     public Future<Outcome> check(
             String name, AccessPolicy rights, String password, String address, String door, long nowMs) {
         return check(new Attempt(name, address, door, nowMs), password, rights, () -> Future.succeededFuture(rights))
@@ -103,10 +100,10 @@ public final class PasswordChecker {
     }
 
     /**
-     * Checks a password. That costs as much as for the user whose password costs most, whoever it is.
+     * Checks a password. For every user, this takes as long as the most expensive stored hash.
      *
-     * @param rights have the user, if there is one of that name
-     * @param newest as for {@link #judge}
+     * @param rights the policy that contains the user, if it exists
+     * @param newest see {@link #judge}
      */
     public Future<Result> check(
             Attempt by, String password, AccessPolicy rights, Supplier<Future<AccessPolicy>> newest) {
@@ -135,10 +132,10 @@ public final class PasswordChecker {
     }
 
     /**
-     * Slows down and records those who guess passwords, by whatever way they prove them.
+     * Runs a comparison with throttling and auditing of failed attempts, for any authentication mechanism.
      *
-     * @param newest what has been committed anywhere: this server may lag behind the one that has made the user, or
-     *     changed the password; only asked when the password is wrong here
+     * @param newest supplies the latest committed policy, because this server may not yet have applied a new user or
+     *     password; called only if the local check fails
      */
     public Future<Result> judge(
             Attempt by, AccessPolicy rights, Supplier<Future<AccessPolicy>> newest, Comparison comparison) {
@@ -170,7 +167,10 @@ public final class PasswordChecker {
         return new Result(Outcome.WRONG, null);
     }
 
-    /** The hash to store; fails with {@link AccessChangeException} if too many passwords are being worked on. */
+    /**
+     * Returns the hash to store. Fails with {@link AccessChangeException} if too many password operations are in
+     * progress.
+     */
     public Future<String> make(String password) {
         return work(() -> PasswordHash.make(password, rounds, random)).map(hash -> {
             if (hash == null) {
@@ -184,7 +184,7 @@ public final class PasswordChecker {
         T get();
     }
 
-    /** Null if too much work is waiting. */
+    /** Returns null if the work queue is full. */
     private <T> Future<@Nullable T> work(Work<T> work) {
         if (waiting.incrementAndGet() > WAITING_MAX) {
             waiting.decrementAndGet();
@@ -204,17 +204,17 @@ public final class PasswordChecker {
         }
     }
 
-    /** Where sign-ins that are refused are counted. */
+    /** Returns the recorder of failed sign-ins. */
     public AuditEventRecorder audit() {
         return audit;
     }
 
-    /** Where it is noted which tokens are used. */
+    /** Returns the tracker of token usage. */
     public TokenUsageTracker tokens() {
         return tokens;
     }
 
-    /** New secrets for tokens and sessions. */
+    /** Returns the source of token and session secrets. */
     public SecureRandom random() {
         return random;
     }
@@ -224,9 +224,10 @@ public final class PasswordChecker {
     }
 
     /**
-     * Slows down everybody who guesses passwords, but lets strangers lock nobody out. After some wrong passwords for an
-     * account, an address has to wait before it may try again; other addresses need not. After many of them, it has to
-     * wait for all accounts. Signing in ends the waiting. In the memory of one server. Any thread.
+     * Throttles password guessing without letting an attacker lock users out. After a few wrong passwords for an
+     * account, the source address must wait before retrying it; other addresses are unaffected. After many, the address
+     * must wait for all accounts. A successful sign-in clears the delay. The state is in memory and per server.
+     * Thread-safe.
      */
     public static final class SignInThrottle {
         private static final int ENTRIES_MAX = 100_000;
@@ -240,7 +241,7 @@ public final class PasswordChecker {
         private final Cache<String, Failures> failures =
                 Caffeine.newBuilder().maximumSize(ENTRIES_MAX).build();
 
-        /** How long this address has to wait before it may try that account again; 0 if it need not. */
+        /** Returns how long the address must wait before retrying the account, or 0. */
         public long waitMs(String user, String address, long nowMs) {
             long forAccount = waitMs(failures.getIfPresent(account(user, address)), FREE_FOR_ACCOUNT, nowMs);
             return Math.max(forAccount, waitMs(failures.getIfPresent(address), FREE_FOR_ADDRESS, nowMs));

@@ -15,9 +15,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The servers' side of SASL DIGEST-MD5 (RFC 2831), as ZooKeeper's clients speak it: one challenge, one response. It
- * can't work with the hash of a password. It needs a secret that lets a client sign in as the password does, so the
- * server keeps one only for users who need it.
+ * The server side of SASL DIGEST-MD5 (RFC 2831) as ZooKeeper clients use it: one challenge and one response. The
+ * mechanism cannot use a password hash. It requires a password-equivalent secret, so the server stores one only for
+ * users who need it.
  */
 public final class SaslDigest {
     private static final String REALM = "zk-sasl-md5";
@@ -30,22 +30,22 @@ public final class SaslDigest {
 
     private final String nonce;
 
-    /** @param nonce a random text that nobody can predict, for one sign-in */
+    /** @param nonce an unpredictable string, used for one authentication */
     public SaslDigest(String nonce) {
         this.nonce = nonce;
     }
 
     /**
-     * The result of a right response.
+     * The result of a valid response.
      *
-     * @param proof that this server knows the secret too
+     * @param proof proves that this server also knows the secret
      */
     public record Signed(String user, byte[] proof) {}
 
     /**
-     * What the server has to keep of a password. Where there are letters beyond ASCII, clients disagree: Java's follows
-     * RFC 2831 and takes ISO 8859-1 for a text that fits, others take UTF-8 for all. So there are two hashes then, with
-     * a space between them, that of UTF-8 first.
+     * Returns the secret to store for a password. Clients disagree about non-ASCII characters: Java follows RFC 2831
+     * and uses ISO 8859-1 where possible, while others always use UTF-8. In that case the secret is two space-separated
+     * hashes, UTF-8 first.
      */
     public static String secret(String user, String password) {
         String all = hash(user.getBytes(StandardCharsets.UTF_8), password.getBytes(StandardCharsets.UTF_8));
@@ -57,7 +57,7 @@ public final class SaslDigest {
         return Base64.getEncoder().encodeToString(md5(join(join(user, ":" + REALM + ":"), password)));
     }
 
-    /** In ISO 8859-1, if that has all letters. */
+    /** Encodes the text as ISO 8859-1 if it is representable. */
     private static byte[] narrow(String text) {
         boolean fits = StandardCharsets.ISO_8859_1.newEncoder().canEncode(text);
         return text.getBytes(fits ? StandardCharsets.ISO_8859_1 : StandardCharsets.UTF_8);
@@ -68,16 +68,16 @@ public final class SaslDigest {
                 .getBytes(StandardCharsets.UTF_8);
     }
 
-    /** Whom a response is said to be from; empty if it does not say so. */
+    /** Returns the user that a response claims to be from, or an empty string. */
     public static String user(byte[] response) {
         return directives(text(response)).getOrDefault("username", "");
     }
 
     /**
-     * Checks the response to {@link #challenge}.
+     * Verifies the response to {@link #challenge}.
      *
-     * @param secrets gives what {@link #secret} has made for a user; null if there is none
-     * @return null if the response is wrong
+     * @param secrets returns a user's {@link #secret}, or null if there is none
+     * @return null if the response is invalid
      */
     public @Nullable Signed check(byte[] response, Function<String, @Nullable String> secrets) {
         Map<String, String> said = directives(text(response));
@@ -107,7 +107,7 @@ public final class SaslDigest {
         return null;
     }
 
-    /** Some clients don't say that they write UTF-8, and do. */
+    /** Some clients send UTF-8 without declaring it. */
     private static String text(byte[] response) {
         try {
             return StandardCharsets.UTF_8

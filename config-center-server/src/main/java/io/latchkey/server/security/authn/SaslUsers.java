@@ -6,10 +6,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Names and secrets from a JAAS file, by which clients of ZooKeeper sign in with SASL. They are no {@link User users}:
- * such a client is only known to ACLs of the scheme {@code sasl}, and has the rights of somebody who has not signed in.
+ * The names and secrets from a JAAS file, with which ZooKeeper clients authenticate over SASL. They are not {@link User
+ * users}: such a client is known only to ACLs of the {@code sasl} scheme and has the permissions of an unauthenticated
+ * client.
  *
- * @param secrets by name, as {@link SaslDigest#secret} makes them
+ * @param secrets the result of {@link SaslDigest#secret}, by name
  */
 public record SaslUsers(Map<String, String> secrets) {
     public static final SaslUsers NONE = new SaslUsers(Map.of());
@@ -18,14 +19,14 @@ public record SaslUsers(Map<String, String> secrets) {
         secrets = Map.copyOf(secrets);
     }
 
-    /** @param passwords by name; they are not kept */
+    /** @param passwords the passwords by name, which are not retained */
     public static SaslUsers of(Map<String, String> passwords) {
         Map<String, String> secrets = new HashMap<>();
         passwords.forEach((name, password) -> secrets.put(name, SaslDigest.secret(name, password)));
         return new SaslUsers(secrets);
     }
 
-    /** Null if there is nobody of that name. */
+    /** Returns null if the name is unknown. */
     public @Nullable String secret(String name) {
         return secrets.get(name);
     }
@@ -34,7 +35,7 @@ public record SaslUsers(Map<String, String> secrets) {
         return secrets.isEmpty();
     }
 
-    /** Leaves out the secrets: they open the door as passwords do. */
+    /** Omits the secrets, which are equivalent to passwords. */
     @Override
     public String toString() {
         return secrets.keySet().toString();

@@ -16,29 +16,29 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All that is needed to decide who may do what: users, roles and tokens as one tree has them. What no rule allows is
- * refused. Somebody with several roles may do what any of them allows. So the order of roles never matters, and one
- * rule can always be named as the reason.
+ * The authorization policy: the users, roles and tokens of one tree. Access is denied unless a rule allows it, and the
+ * permissions of several roles are additive. The order of roles is therefore irrelevant, and every grant can be
+ * attributed to a single rule.
  */
 public final class AccessPolicy {
-    /** Nobody has to sign in. */
+    /** The policy that requires no authentication. */
     public static final AccessPolicy OPEN = new AccessPolicy(Map.of(), Map.of(), Map.of());
 
     private static final Role KEY_HOLDER = new Role(Role.ADMIN, ruleOf(Role.ADMIN));
 
     private final Map<String, User> users;
-    private final Map<String, Role> roles; // the roles that administrators have made
-    /** These, and those of {@link Role#ofNamespace} that somebody has. */
+    private final Map<String, Role> roles; // The custom roles.
+    /** The custom roles, plus the assigned roles from {@link Role#ofNamespace}. */
     private final Map<String, Role> usable;
 
     private final Map<String, Token> tokens;
     /** The effective roles of tokens that were created with other tokens, computed on first use. */
     private final Map<String, List<Role>> limited = new ConcurrentHashMap<>();
 
-    /** What the password takes that takes most. */
+    /** The highest round count among the stored password hashes. */
     public final int passwordRounds;
 
-    /** Whether ACLs alone decide what clients of the client port may do. */
+    /** Whether only ACLs govern access on the client port. */
     final boolean freeForClients;
 
     public AccessPolicy(Map<String, User> users, Map<String, Role> roles, Map<String, Token> tokens) {
@@ -67,7 +67,7 @@ public final class AccessPolicy {
         return found == null ? List.of() : found.rules();
     }
 
-    /** Whether there are no users: then nobody signs in. */
+    /** Returns whether there are no users, in which case authentication is disabled. */
     public boolean isOpen() {
         return users.isEmpty();
     }
@@ -80,7 +80,7 @@ public final class AccessPolicy {
         return users.get(name);
     }
 
-    /** The user whom the company's provider knows by that account; null if there is none. */
+    /** Returns the user linked to the identity provider account, or null. */
     public @Nullable User user(ProviderAccount account) {
         return users.values().stream()
                 .filter(user -> account.equals(user.account()))
@@ -89,8 +89,8 @@ public final class AccessPolicy {
     }
 
     /**
-     * The first user with one of these names who may sign in; null if there is none. People of the company's provider
-     * are not meant, since somebody else has given them their names.
+     * Returns the first user with one of these names who may sign in, or null. SSO users are excluded, because their
+     * names are assigned externally.
      */
     public @Nullable User named(List<String> names) {
         return names.stream()
@@ -100,7 +100,7 @@ public final class AccessPolicy {
                 .orElse(null);
     }
 
-    /** The built-in roles, then those that administrators have made. */
+    /** Returns the built-in roles followed by the custom roles. */
     public List<Role> roles() {
         List<Role> all = new ArrayList<>(new TreeMap<>(Role.BUILT_IN).values());
         if (isAnonymousFree()) {
@@ -115,9 +115,9 @@ public final class AccessPolicy {
     }
 
     /**
-     * The roles of these names. One that is gone allows nothing.
+     * Returns the roles with these names. A deleted role grants nothing.
      *
-     * @param others than the built-in ones
+     * @param others the roles that are not built in
      */
     private static List<Role> find(List<String> names, Map<String, Role> others) {
         List<Role> found = new ArrayList<>();
@@ -136,7 +136,7 @@ public final class AccessPolicy {
         return List.copyOf(tokens.values());
     }
 
-    /** The proof that this token gives; null if it is unknown, revoked or expired, or if its user may not sign in. */
+    /** Authenticates a token. Returns null if it is unknown, revoked or expired, or if its user may not sign in. */
     public @Nullable Authentication proof(TokenFormat text, long nowMs) {
         Token token = tokens.get(text.id());
         if (token == null || !text.hasHash(token.hash())) {
@@ -148,14 +148,15 @@ public final class AccessPolicy {
                 : null;
     }
 
-    /** The valid tokens that a user has made for applications, himself or with others of these tokens. */
+    /** Returns the valid application tokens that the user created, directly or through other such tokens. */
     public List<Token> tokensMadeBy(String user) {
         return new TokenLineage(this).ofMaker(user);
     }
 
     /**
-     * Whether somebody may see a role with its rules, which can have names of keys in them: built-in and own ones,
-     * those whose rules have only names that he may read anyway, and who changes roles sees all.
+     * Returns whether the identity may view a role, whose rules can reveal key names. Visible roles are the built-in
+     * ones, the identity's own, and those that mention only names it can read. An identity that may modify roles sees
+     * all of them.
      */
     public boolean shows(Identity who, Role role) {
         return isOpen()
@@ -174,12 +175,12 @@ public final class AccessPolicy {
         return tokens.get(id);
     }
 
-    /** As {@link #isValid}, but tokens that have expired count as valid. */
+    /** Like {@link #isValid}, but accepts expired tokens. */
     public boolean isKnown(Identity who) {
         return isValid(who, 0);
     }
 
-    /** Whether that identity still exists: it has not been removed, disabled or revoked. */
+    /** Returns whether the identity still exists and has not been disabled or revoked. */
     public boolean isValid(Identity who, long nowMs) {
         return switch (who.kind()) {
             case ANYBODY -> isOpen();
@@ -196,7 +197,7 @@ public final class AccessPolicy {
         };
     }
 
-    /** Every decision about rights is made here. */
+    /** Makes an authorization decision. All such decisions go through this method. */
     public Decision decide(Identity who, Action verb, Resource target) {
         if (who.kind() == Identity.Kind.ANYBODY && isOpen()) {
             return new Decision(true, "authentication is disabled because no users exist");
@@ -211,7 +212,7 @@ public final class AccessPolicy {
         return new Decision(false, "no rule of " + named(who) + " allows: " + new Permission(verb, target));
     }
 
-    /** @param who as records name an {@link Identity} */
+    /** @param who an {@link Identity} as named in audit records */
     public boolean administers(String who) {
         String token = Identity.token("").toString();
         Identity identity = who.startsWith(token) ? Identity.token(who.substring(token.length())) : Identity.user(who);
@@ -223,26 +224,26 @@ public final class AccessPolicy {
         return !roles.containsKey(Role.ANONYMOUS);
     }
 
-    /**
-     * By the client port, everybody may do what the role {@code anonymous} allows, and also what the own roles allow.
-     */
+    /** Returns the roles that apply on the client port: the identity's own roles plus {@code anonymous}. */
     private List<Role> rolesOfClient(Identity who) {
         List<Role> roles = new ArrayList<>(rolesOf(who));
         roles.add(this.roles.getOrDefault(Role.ANONYMOUS, Role.FREE));
         return roles;
     }
 
-    /** Whether somebody may do this by the client port, as far as roles decide it. */
+    /** Returns whether roles allow the action on the client port. */
     boolean allowsClient(Identity who, Action verb, Resource target) {
         return allow(rolesOfClient(who), verb, target);
     }
 
-    /** Whether somebody may do this by the client port with something at or below the target. */
+    /** Returns whether the action is allowed on the client port for anything at or under the target. */
     boolean reachesForClient(Identity who, Action verb, Resource target) {
         return reach(rolesOfClient(who), verb, target);
     }
 
-    /** How much somebody may know of a node by the client port because he may write it, or something below. */
+    /**
+     * Returns the visibility of a znode on the client port that follows from write permission on it or on a descendant.
+     */
     Sight toWriteByClient(Identity who, String path) {
         Resource target = Resource.path(path);
         Action verb = Action.toWrite(target);
@@ -254,28 +255,29 @@ public final class AccessPolicy {
         return reachesForClient(who, verb, target) && !Resource.leadsNowhere(path) ? Sight.WAY : Sight.NOTHING;
     }
 
-    /** All that somebody may read by HTTP. */
+    /** Returns the scope that the identity may read over HTTP. */
     public ReadScope readBy(Identity who) {
         return who.kind() == Identity.Kind.ANYBODY && isOpen()
                 ? ReadScope.ALL
                 : new ReadScope(rules(rolesOf(who)).toList());
     }
 
-    /** All that somebody may read by the client port. */
+    /** Returns the scope that the identity may read on the client port. */
     ReadScope readByClient(Identity who) {
         return freeForClients
                 ? ReadScope.ALL
                 : new ReadScope(rules(rolesOfClient(who)).toList());
     }
 
-    /** Where somebody may write by the client port, as far as roles decide it. */
+    /** Returns the scope that roles allow the identity to write on the client port. */
     VerbScope writtenByClient(Identity who) {
         return new VerbScope(
                 Action.WRITE, Action.LOCK, rules(rolesOfClient(who)).toList());
     }
 
     /**
-     * Whether that identity may do this with something at or below the target. Then it may know that the target exists.
+     * Returns whether the action is allowed on anything at or under the target, in which case the identity may know
+     * that the target exists.
      */
     public boolean reaches(Identity who, Action verb, Resource target) {
         return (who.kind() == Identity.Kind.ANYBODY && isOpen()) || reach(rolesOf(who), verb, target);
@@ -293,17 +295,16 @@ public final class AccessPolicy {
         return roles.stream().flatMap(role -> role.rules().stream());
     }
 
-    /** Who answers for what somebody does: of an application, whoever has made its first token. */
+    /** Returns the person accountable for an identity. For an application, this is the creator of its root token. */
     public String person(Identity who) {
         Token token = who.kind() == Identity.Kind.TOKEN ? tokens.get(who.name()) : null;
         return token == null ? who.toString() : new TokenLineage(this).maker(token);
     }
 
     /**
-     * Whether a human signs so. Programs have a token, a user who signs in by a certificate alone, or the
-     * admin key.
+     * Returns whether the identity is a person. Programs use a token, a certificate-only user or the admin key.
      *
-     * @param who as records name an {@link Identity}; a user who is gone may have been a human
+     * @param who an {@link Identity} as named in audit records; a deleted user may have been a person
      */
     public boolean isHuman(String who) {
         User user = users.get(who);
@@ -312,7 +313,7 @@ public final class AccessPolicy {
                 : user.password() != null || user.person() != null;
     }
 
-    /** The roles of an identity of any kind. */
+    /** Returns the roles of an identity of any kind. */
     public List<Role> rolesOf(Identity who) {
         return switch (who.kind()) {
             case ANYBODY, NOBODY -> List.of();
@@ -333,7 +334,7 @@ public final class AccessPolicy {
         return who + (names.isEmpty() ? " (no roles)" : " (" + String.join(", ", names) + ")");
     }
 
-    /** Whether there would be an administrator who can sign in, if these were the rights. */
+    /** Returns whether this policy has an administrator who can sign in. */
     public boolean hasAdministrator() {
         return users.values().stream().anyMatch(user -> user.isAdministrator() && user.password() != null);
     }
@@ -362,7 +363,7 @@ public final class AccessPolicy {
         return above;
     }
 
-    /** The roles without the rules that allow more than those above. */
+    /** Returns the roles without the rules that exceed those of {@code above}. */
     private static List<Role> within(List<Role> above, List<Role> roles) {
         return roles.stream()
                 .map(role -> above.contains(role)
@@ -377,9 +378,9 @@ public final class AccessPolicy {
     }
 
     /**
-     * Whether somebody may do something.
+     * An authorization decision.
      *
-     * @param because of which rule of which role, or what is missing; for people
+     * @param because a human-readable reason: the granting rule and role, or the missing permission
      */
     public record Decision(boolean allowed, String because) {}
 }

@@ -19,31 +19,31 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where the tree keeps users, roles and tokens, and how: as JSON. Unknown fields are ignored, since servers of several
- * releases may run together.
+ * The layout and JSON encoding of users, roles and tokens in the tree. Unknown fields are ignored, because a cluster
+ * may run mixed releases.
  */
 public final class AccessStore {
-    /** The version of this node changes with everything below it. */
+    /** The version of this znode changes with every change under it. */
     public static final String ROOT = ReservedPath.ACCESS;
 
     private static final String ABOVE_ROOT = "/latchkey";
 
-    /** Whether no client may read what is at this path, whoever it is. */
+    /** Returns whether the path is unreadable for all clients, regardless of identity. */
     public static boolean isSecret(String path) {
         return path.equals(ROOT) || path.startsWith(ROOT + "/");
     }
 
     public static final String USERS = ROOT + "/users";
     public static final String ROLES = ROOT + "/roles";
-    /** The parent of all tokens, which applications and {@code latchkey login} use. */
+    /** The parent of all tokens, used by applications and by {@code latchkey login}. */
     public static final String TOKENS = ROOT + "/tokens";
-    /** The parent of all sign-ins of browsers. */
+    /** The parent of all browser sessions. */
     public static final String SESSIONS = ROOT + "/sessions";
 
     private static final String RULES = "rules";
     /**
-     * Rules for elections. Servers of earlier releases ignore this field, so there nobody may do what these allow;
-     * among the others they could not read them.
+     * The field for election rules. Earlier releases could not parse these among the other rules. They ignore this
+     * field, and so deny what it allows.
      */
     private static final String CANDIDATES = "candidates";
 
@@ -60,15 +60,15 @@ public final class AccessStore {
     private List<ZNode> sources = List.of();
     private AccessPolicy rights = AccessPolicy.OPEN;
 
-    /** The rights in that tree; read anew only when they have changed. One thread at a time. */
+    /** Returns the policy in the tree, reparsing it only when it has changed. Not thread-safe. */
     public AccessPolicy of(DataTree tree) {
         ZNode above = tree.node(ABOVE_ROOT);
-        if (above == aboveRoot) { // as with most writes, each of which asks
+        if (above == aboveRoot) { // The common case; this is called for every write.
             return rights;
         }
         aboveRoot = above;
         ZNode now = tree.node(ROOT);
-        if (now != root) { // there changes more than the rights
+        if (now != root) { // More than the policy changes under that znode.
             root = now;
             List<ZNode> before = sources;
             sources = sources(tree);
@@ -77,7 +77,7 @@ public final class AccessStore {
         return rights;
     }
 
-    /** What the rights are read from: a tree shares unchanged nodes with the tree before it. */
+    /** Returns the znodes that the policy is read from. Successive trees share unchanged znodes. */
     private static List<ZNode> sources(DataTree tree) {
         return Stream.of(USERS, ROLES, TOKENS, OidcAccounts.PATH)
                 .map(tree::node)
@@ -118,18 +118,21 @@ public final class AccessStore {
         return all;
     }
 
-    /** What a node has; null if it has nothing. */
+    /** Returns the znode's data as JSON, or null if it has none. */
     public static @Nullable JsonObject json(@Nullable ZNode node) {
         byte[] data = node == null ? null : node.data();
         return data == null ? null : new JsonObject(Buffer.buffer(data));
     }
 
-    /** How often a user was set, 0 if there is none: by that a change says what its author has seen. */
+    /**
+     * Returns how many times the user was written, or 0 if it does not exist. Changes use this as their expected
+     * version.
+     */
     public static int versionOfUser(DataTree tree, String name) {
         return version(tree, USERS, name);
     }
 
-    /** The same of a role; 0 also for one that comes with the server and was never set. */
+    /** Returns how many times the role was written, or 0 if it does not exist or is an unmodified built-in role. */
     public static int versionOfRole(DataTree tree, String name) {
         return version(tree, ROLES, name);
     }
@@ -150,7 +153,7 @@ public final class AccessStore {
                 null);
     }
 
-    /** The second hash has a field of its own, since earlier releases expect one in the first. */
+    /** The second hash is stored in a separate field, because earlier releases expect a single hash in the first. */
     private static @Nullable String saslSecret(JsonObject json) {
         String narrow = json.getString("saslNarrow");
         return narrow == null ? json.getString("sasl") : json.getString("sasl") + " " + narrow;
@@ -165,7 +168,7 @@ public final class AccessStore {
                         .toList());
     }
 
-    /** A rule of a later release allows nothing here. */
+    /** Parses a rule. A rule from a later release grants nothing. */
     private static Stream<Permission> rule(String text) {
         try {
             return Stream.of(Permission.parse(text));
@@ -189,7 +192,7 @@ public final class AccessStore {
                 json.getBoolean("ended", false));
     }
 
-    /** Earlier releases write only who has made a token. */
+    /** Derives the token's source from its creator, which is all that earlier releases record. */
     private static String sourceIn(String madeBy) {
         String token = Identity.token("").toString();
         return madeBy.startsWith(token) ? madeBy.substring(token.length()) : "";
@@ -244,12 +247,18 @@ public final class AccessStore {
                 .put("idles", session.idles()));
     }
 
-    /** The node above the sign-ins of browsers. It changes when one begins or ends; null if there was none yet. */
+    /**
+     * Returns the parent znode of browser sessions, or null if there has been none. It changes whenever a session
+     * starts or ends.
+     */
     public static @Nullable ZNode sessions(DataTree tree) {
         return tree.node(ROOT) == null ? null : tree.node(SESSIONS);
     }
 
-    /** The proof that this secret of a browser gives; null if the session is over, or a new password has ended it. */
+    /**
+     * Authenticates a browser session secret. Returns null if the session has ended or was invalidated by a password
+     * change.
+     */
     public static @Nullable Authentication session(DataTree tree, String secret, AccessPolicy rights) {
         String name = TokenFormat.hash(secret);
         LoginSession session = session(tree.node(SESSIONS + "/" + name));
@@ -258,7 +267,7 @@ public final class AccessStore {
                 : null;
     }
 
-    /** Whether there is a session of that name that still counts. */
+    /** Returns whether a valid session with this name exists. */
     static boolean hasSession(DataTree tree, String name, AccessPolicy rights) {
         LoginSession session = session(tree.node(SESSIONS + "/" + name));
         User user = session == null ? null : rights.user(session.user());
@@ -276,13 +285,16 @@ public final class AccessStore {
                         json.getBoolean("idles", false));
     }
 
-    /** The request that marks a session as used, so that it does not end as idle; null if there is no such session. */
+    /**
+     * Returns the request that marks a session as used, resetting its idle timeout, or null if there is no such
+     * session.
+     */
     public static @Nullable Request use(DataTree tree, String name) {
         ZNode node = tree.node(SESSIONS + "/" + name);
         return node == null ? null : new Request.SetData(SESSIONS + "/" + name, node.data(), Request.ANY_VERSION);
     }
 
-    /** Those whose time is over, some of them at a time. */
+    /** Returns a batch of expired sessions. */
     public static List<String> overdueSessions(DataTree tree, long nowMs, long idleMs, int max) {
         return sessionPaths(tree)
                 .filter(path -> isOverdue(tree.node(path), nowMs, idleMs))
@@ -290,7 +302,7 @@ public final class AccessStore {
                 .toList();
     }
 
-    /** Whose session is at that path; null if there is none. */
+    /** Returns the user of the session at the path, or null if there is none. */
     public static @Nullable String userOfSession(DataTree tree, String path) {
         LoginSession session = path.startsWith(SESSIONS + "/") ? session(tree.node(path)) : null;
         return session == null ? null : session.user();

@@ -2,27 +2,28 @@ package io.latchkey.server.security.authz;
 
 import java.util.Locale;
 
-/** What somebody does with a {@link Resource}. None includes another. */
+/** An action on a {@link Resource}. No action implies another. */
 public enum Action {
     READ,
     WRITE,
     LOCK,
-    /**
-     * Makes and deletes namespaces, takes locks away, changes the members of the ensemble, its users and their rights.
-     */
+    /** Creates and deletes namespaces, force-releases locks, and changes cluster members, users and permissions. */
     ADMINISTER;
 
-    /** What it takes to change the node of a target: whoever may take a lock may write in its queue. */
+    /**
+     * Returns the action required to modify a resource's znode. Permission to acquire a lock allows writing to its
+     * queue.
+     */
     static Action toWrite(Resource target) {
         return target.kind() == Resource.Kind.LOCK ? LOCK : WRITE;
     }
 
-    /** As rules and people write it. */
+    /** Returns the name used in rules. */
     public String word() {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** @throws IllegalArgumentException if there is no such verb; the message tells which there are */
+    /** @throws IllegalArgumentException if the action is unknown; the message lists the valid ones */
     static Action parse(String word) {
         for (Action verb : values()) {
             if (verb.word().equals(word)) {

@@ -4,19 +4,19 @@ import io.latchkey.zab.tree.DataTree;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shows who somebody is. When the proof no longer counts, everything ends that was begun with it.
+ * The credential with which an identity authenticated. When it becomes invalid, everything established with it ends.
  *
- * @param detail for a token its id, for a browser's sign-in its name in the tree; of a user who shows a password or a
- *     certificate, how often he was signed out, and the password as it is stored; otherwise empty
+ * @param detail the ID of a token; the znode name of a browser session; the sign-out count and stored password hash of
+ *     a user with a password or certificate; otherwise empty
  */
 public record Authentication(Identity who, Means means, String detail) {
-    /** The kind of proof. */
+    /** The type of credential. */
     public enum Means {
         PASSWORD,
         TOKEN,
-        /** The cookie of a browser. */
+        /** A browser cookie. */
         SESSION,
-        /** A certificate, the admin key, or nothing. */
+        /** A certificate, the admin key, or no credential. */
         OTHER
     }
 
@@ -24,22 +24,22 @@ public record Authentication(Identity who, Means means, String detail) {
         return new Authentication(who, Means.OTHER, "");
     }
 
-    /** The user has proved to know the present password. */
+    /** Returns the authentication of a user who supplied the current password. */
     public static Authentication password(User user) {
         return new Authentication(Identity.user(user.name()), Means.PASSWORD, mark(user) + user.password());
     }
 
-    /** A certificate names the user. */
+    /** Returns the authentication of a user named by a certificate. */
     public static Authentication certificate(User user) {
         return new Authentication(Identity.user(user.name()), Means.OTHER, mark(user));
     }
 
-    /** Changes when an administrator signs the user out. */
+    /** Returns a value that changes when an administrator signs the user out. */
     private static String mark(User user) {
         return user.signedOut() + " ";
     }
 
-    /** Why the proof no longer counts, and what to do; null if it still counts. */
+    /** Returns why the credential is no longer valid and what to do, or null if it is still valid. */
     public @Nullable String whyInvalid(DataTree tree, AccessPolicy rights) {
         Token token = means == Means.TOKEN ? rights.token(detail) : null;
         User user = who.kind() == Identity.Kind.USER ? rights.user(who.name()) : null;
@@ -59,7 +59,7 @@ public record Authentication(Identity who, Means means, String detail) {
         return rights.isKnown(who) ? null : "authentication is now required; sign in";
     }
 
-    /** Leaves out the detail, which may be a stored password. */
+    /** Omits the detail, which may contain a password hash. */
     @Override
     public String toString() {
         return who + " by " + means;

@@ -17,9 +17,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What clients of ZooKeeper's protocol may do, beside what ACLs say: both must allow it. A client that has signed in
- * may do what its own roles allow, and what the role {@code anonymous} allows to everybody. Reads are checked by the
- * server that answers them; writes are checked on the leader, against the tree that they change. Belongs to one thread.
+ * Enforces roles on the client port. A request must be allowed by both roles and ACLs. An authenticated client has the
+ * permissions of its own roles plus those of the {@code anonymous} role. Reads are checked by the server that serves
+ * them; writes are checked on the leader, against the tree that they modify. Confined to one thread.
  */
 public final class ClientPortAuthorizer implements WriteRule {
     private static final String CONFIG = "/config/";
@@ -28,7 +28,7 @@ public final class ClientPortAuthorizer implements WriteRule {
     private final AccessStore access = new AccessStore();
     private final ClientWrites writes = new ClientWrites();
 
-    /** The caller after signing in. The user or token of an earlier sign-in no longer counts. */
+    /** Returns the caller authenticated as {@code who}, replacing any earlier user or token. */
     public static Caller signedIn(Caller caller, Identity who) {
         List<Id> ids = new ArrayList<>(caller.ids());
         ids.removeIf(ClientPortAuthorizer::isOwn);
@@ -41,7 +41,7 @@ public final class ClientPortAuthorizer implements WriteRule {
         return id.scheme().equals(RequestAttribution.USER) || id.scheme().equals(RequestAttribution.TOKEN);
     }
 
-    /** The user or token that has signed in on a connection. */
+    /** Returns the user or token that authenticated on a connection. */
     public static Identity identity(Caller caller) {
         Id own = own(caller);
         if (own == null) {
@@ -50,10 +50,10 @@ public final class ClientPortAuthorizer implements WriteRule {
         return own.scheme().equals(RequestAttribution.USER) ? Identity.user(own.id()) : Identity.token(own.id());
     }
 
-    /** The id that stands for the user or token; null if nobody has signed in. */
+    /** Returns the ID of the authenticated user or token, or null if the caller is unauthenticated. */
     static @Nullable Id own(Caller caller) {
         List<Id> ids = caller.ids();
-        for (int i = 0; i < ids.size(); i++) { // without an iterator, since each write asks
+        for (int i = 0; i < ids.size(); i++) { // Avoid an iterator, because this runs for every write.
             if (isOwn(ids.get(i))) {
                 return ids.get(i);
             }
@@ -61,12 +61,12 @@ public final class ClientPortAuthorizer implements WriteRule {
         return null;
     }
 
-    /** Whether ACLs alone decide what this client may do. */
+    /** Returns whether only ACLs govern this client's access. */
     public static boolean isFree(AccessPolicy rights, Caller caller) {
         return rights.freeForClients || caller.trusted();
     }
 
-    /** Whether the client has signed in as somebody who may change the members of the ensemble. */
+    /** Returns whether the client is authenticated as an identity that may change the cluster membership. */
     public static boolean administersServer(AccessPolicy rights, Caller caller) {
         return rights.allowsClient(identity(caller), Action.ADMINISTER, Resource.ENSEMBLE);
     }
@@ -89,7 +89,10 @@ public final class ClientPortAuthorizer implements WriteRule {
                 : ErrorCode.NO_AUTH;
     }
 
-    /** Whoever may write a key may make its namespace with it, and leaves none behind without a key. */
+    /**
+     * Permission to write a key implies permission to create its namespace, but not to leave the namespace without a
+     * key.
+     */
     @Override
     public @Nullable ErrorCode forbidsResult(DataTree after, Request.Create create, Context context) {
         if (!isNamespace(create.path())) {
@@ -110,7 +113,7 @@ public final class ClientPortAuthorizer implements WriteRule {
         return path.startsWith(CONFIG) && path.indexOf('/', CONFIG.length()) < 0;
     }
 
-    /** Whether there is a key. All that lies below was made by the same request, so it is not much. */
+    /** Returns whether the subtree contains a key. The subtree is small, because the same request created all of it. */
     private static boolean hasValue(ZNode folder) {
         for (String name : folder.childNames()) {
             ZNode child = folder.child(name);
@@ -123,12 +126,12 @@ public final class ClientPortAuthorizer implements WriteRule {
 
     private static @Nullable String path(Request op) {
         if (op instanceof Request.Create create && create.mode().sequential()) {
-            return create.path() + SOME_NUMBER; // which the server puts behind the name, and which belongs to it
+            return create.path() + SOME_NUMBER; // The sequence number that the server appends is part of the name.
         }
         return op instanceof Request.OfNode one ? one.path() : null;
     }
 
-    /** @param written how much of the path the client may write */
+    /** @param written the client's write access to the path */
     private static boolean allows(
             AccessPolicy rights, Sight written, DataTree before, Request op, String path, Context context) {
         boolean deletes = op instanceof Request.Delete;
@@ -151,8 +154,8 @@ public final class ClientPortAuthorizer implements WriteRule {
     }
 
     /**
-     * Whether the node may be a folder above others. An empty value counts as none, since servers of earlier releases
-     * hand on what a client has sent.
+     * Returns whether the znode may be a folder. An empty value is treated as no value, because earlier releases
+     * forward the client's data unchanged.
      */
     static boolean isFolder(Request.Create create) {
         byte[] data = create.data();
@@ -160,23 +163,23 @@ public final class ClientPortAuthorizer implements WriteRule {
                 && (create.mode() == CreateMode.PERSISTENT || create.mode() == CreateMode.CONTAINER);
     }
 
-    /** Whether it is the place of somebody else who holds a lock or waits for it. */
+    /** Returns whether the path is the queue entry of another lock holder or waiter. */
     private static boolean isOthers(DataTree before, Resource target, String path, long sessionId) {
         ZNode node = target.kind() == Resource.Kind.LOCK ? before.node(path) : null;
         return node != null && node.owner() != 0 && node.owner() != sessionId;
     }
 
     /**
-     * Where the clients of all servers may write, as the leader needs it for each write. It is worked out again only
-     * when the rights have changed. Belongs to one thread.
+     * Caches the write scopes of all clients for the leader, which needs one for every write. Recomputed only when the
+     * policy changes. Confined to one thread.
      */
     static final class ClientWrites {
-        /** How many users and tokens are remembered. Who comes then makes the leader forget them all. */
+        /** The maximum number of cached users and tokens. Exceeding it clears the cache. */
         static final int REMEMBERED_MAX = 10_000;
 
         private static final Id NOBODY = new Id("", "");
 
-        /** By the id that stands for the user or token. */
+        /** Keyed by the ID of the user or token. */
         private final Map<Id, VerbScope> scopes = new HashMap<>();
 
         private @Nullable AccessPolicy rights;
@@ -206,8 +209,9 @@ public final class ClientPortAuthorizer implements WriteRule {
     }
 
     /**
-     * The request as it is to be submitted. Curator and others make missing parents with an empty value, which in the
-     * configuration would be a key. Whoever may write only what lies below makes folders instead, which have no value.
+     * Returns the request to submit. Curator and other clients create missing parents with an empty value, which would
+     * be a configuration key. For a caller that may write only under those parents, they are created as folders, which
+     * have no value.
      */
     public static Request withFolders(Request request, AccessPolicy rights, Caller caller) {
         if (isFree(rights, caller)) {
@@ -230,17 +234,17 @@ public final class ClientPortAuthorizer implements WriteRule {
     }
 
     /**
-     * Decides what one client of the client port may see. What its roles allow is worked out again only when the rights
-     * have changed or the client has signed in. Belongs to one thread.
+     * Determines what one client on the client port may see. The scope is recomputed only when the policy changes or
+     * the client authenticates. Confined to one thread.
      */
     public static final class ClientReads {
         private @Nullable AccessPolicy rights;
         private @Nullable Caller caller;
         private ReadScope scope = ReadScope.ALL;
 
-        /** @param now the rights at the moment of the read */
+        /** @param now the policy at the time of the read */
         @SuppressWarnings(
-                "ReferenceEquality") // a new sign-in makes a new caller, and to compare the ids would take longer
+                "ReferenceEquality") // Each authentication creates a new caller, and comparing the IDs would be slower.
         public ReadScope scope(AccessPolicy now, Caller asking) {
             if (now != rights || asking != caller) {
                 scope = asking.trusted() ? ReadScope.ALL : now.readByClient(ClientPortAuthorizer.identity(asking));
@@ -251,8 +255,8 @@ public final class ClientPortAuthorizer implements WriteRule {
         }
 
         /**
-         * How much a client may know of a node because it may write there. Whoever changes a key by HTTP learns as
-         * much, by the conditions that a change can have.
+         * Returns the visibility of a znode that follows from write permission. An HTTP client that may write a key can
+         * learn as much through conditional writes.
          */
         public static Sight toWrite(AccessPolicy now, Caller asking, String path) {
             return asking.trusted() ? Sight.ALL : now.toWriteByClient(ClientPortAuthorizer.identity(asking), path);

@@ -10,17 +10,17 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * What somebody may write who may take part in an election and nothing more: he joins at the end of the queue, leaves
- * it, and says something while he leads. So he can neither remove another candidate nor get before him.
+ * Restricts the writes of an identity that may only take part in an election. It may join the end of the queue, leave
+ * it, and publish data while it leads, so it can neither remove nor overtake another candidate.
  */
 final class ElectionWritePolicy {
     private ElectionWritePolicy() {}
 
     /**
-     * Whether rules for elections allow the op.
+     * Returns whether the election rules allow the operation.
      *
-     * @param path of the op
-     * @param sessionId of the client that wants it
+     * @param path the operation's path
+     * @param sessionId the requesting session
      */
     static boolean allows(AccessPolicy rights, Identity who, DataTree before, Request op, String path, long sessionId) {
         if (op instanceof Request.Create create) {
@@ -39,7 +39,7 @@ final class ElectionWritePolicy {
     private static boolean mayMakeQueue(AccessPolicy rights, Identity who, String path) {
         Resource election = Resource.electionAt(path);
         return election != null
-                && EntryName.parse(ZPath.name(path)) == null // it would stand in the queue for ever
+                && EntryName.parse(ZPath.name(path)) == null // Such a znode would stay in the queue indefinitely.
                 && rights.reachesForClient(who, Action.LOCK, election);
     }
 
@@ -48,7 +48,7 @@ final class ElectionWritePolicy {
         return election != null && rights.allowsClient(who, Action.LOCK, election);
     }
 
-    /** Whether the name has the number that the server gives next. With a lower one it would be before others. */
+    /** Returns whether the name carries the next sequence number. A lower number would overtake other candidates. */
     private static boolean isLast(DataTree before, Request.Create entry) {
         ZNode queue = before.node(ZPath.parent(entry.path()));
         return entry.mode().sequential()

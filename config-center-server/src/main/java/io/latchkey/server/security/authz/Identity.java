@@ -1,24 +1,21 @@
 package io.latchkey.server.security.authz;
 
 /**
- * Who sends a request, as it was proved. The rights are looked up with each request, so that changed rights count at
- * once.
+ * The authenticated identity behind a request. Permissions are looked up per request, so that changes apply
+ * immediately.
  *
- * @param name of a user, or the id of a token; empty for all others
+ * @param name the user name or token ID; empty for all other kinds
  */
 public record Identity(Kind kind, String name) {
-    /** How it was proved. */
+    /** How the identity was authenticated. */
     public enum Kind {
-        /**
-         * There are no users. Then everybody who reaches the server may do everything, except what needs the
-         * admin key.
-         */
+        /** No users exist, so every client may do everything that does not require the admin key. */
         ANYBODY,
-        /** Nobody has signed in, though there are users. */
+        /** Users exist, but the client is unauthenticated. */
         NOBODY,
         USER,
         TOKEN,
-        /** Proved by the key that lies on the server's machine. */
+        /** Authenticated with the admin key stored on the server's host. */
         ADMIN_KEY
     }
 
@@ -34,7 +31,7 @@ public record Identity(Kind kind, String name) {
         return new Identity(Kind.TOKEN, id);
     }
 
-    /** As answers and records name it. */
+    /** Returns the name used in responses and audit records. */
     @Override
     public String toString() {
         return switch (kind) {

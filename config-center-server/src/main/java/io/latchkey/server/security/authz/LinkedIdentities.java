@@ -15,19 +15,18 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which users are one human, so that nobody approves under one name what he has drafted under another. Administrators
- * say it. Without their word, somebody who signs in with the company's provider is also the user who was made here with
- * a name by which the provider knows him, and whoever has one of these names at the provider too. Reads all users: not
- * for each request.
+ * Determines which users are the same person, so that an author cannot approve their own draft under another name.
+ * Administrators can link users explicitly. Otherwise an SSO user is linked to any local or SSO user that shares one of
+ * the names reported by the provider. Reads all users, so it must not be built per request.
  */
 public final class LinkedIdentities {
-    /** What administrators have said: for each user a node with the name of one who is the same. */
+    /** The explicit links: one znode per user, holding the name of the linked user. */
     public static final String PATH = AccessStore.ROOT + "/persons";
 
     private static final String AS = "as";
 
     private final Map<String, String> said = new HashMap<>();
-    /** For each user all names of the same human; one set for all of these. */
+    /** All names of each user's person. Linked users share one set. */
     private final Map<String, Set<String>> names = new HashMap<>();
 
     private LinkedIdentities(DataTree tree, AccessPolicy rights) {
@@ -44,17 +43,17 @@ public final class LinkedIdentities {
                 .toList());
     }
 
-    /** The users of that tree. */
+    /** Builds the links for the users in the tree. */
     public static LinkedIdentities in(DataTree tree) {
         return of(tree, AccessStore.read(tree));
     }
 
-    /** @param rights of that tree */
+    /** @param rights the policy of that tree */
     public static LinkedIdentities of(DataTree tree, AccessPolicy rights) {
         return new LinkedIdentities(tree, rights);
     }
 
-    /** What was said of an earlier user of that name does not count. */
+    /** Ignores a link that was set for an earlier user with the same name. */
     private static @Nullable String read(DataTree tree, String user) {
         ZNode node = tree.node(PATH + "/" + user);
         ZNode of = tree.node(AccessStore.USERS + "/" + user);
@@ -66,7 +65,7 @@ public final class LinkedIdentities {
         return new JsonObject().put(AS, as).toBuffer().getBytes();
     }
 
-    /** Both names may be of users who are gone. */
+    /** Links two names, either of which may belong to a deleted user. */
     private void join(String one, String other) {
         Set<String> all = names.get(one);
         Set<String> more = names.get(other);
@@ -85,7 +84,10 @@ public final class LinkedIdentities {
                 note(madeHere, user.name(), user);
             } else {
                 person.names().forEach(name -> note(atProvider, name, user));
-                note(atProvider, "subject " + person.account().subject(), user); // of an address that was corrected
+                note(
+                        atProvider,
+                        "subject " + person.account().subject(),
+                        user); // Matches across a corrected provider URL.
             }
         }
         atProvider.values().forEach(same -> same.forEach(name -> join(same.get(0), name)));
@@ -110,17 +112,17 @@ public final class LinkedIdentities {
         return name.toLowerCase(Locale.ROOT);
     }
 
-    /** What an administrator has said of a user: the name of one who is the same, his own if nobody is. */
+    /** Returns a user's explicit link: the linked user's name, or the user's own name if it is marked as distinct. */
     public @Nullable String said(String user) {
         return said.get(user);
     }
 
-    /** All names of the human who has this one, sorted. */
+    /** Returns all names of the user's person, sorted. */
     public Set<String> names(String user) {
         return Collections.unmodifiableSet(names.getOrDefault(user, Set.of(user)));
     }
 
-    /** Whether two who have answered for something are one human. */
+    /** Returns whether two accountable identities are the same person. */
     public boolean areSame(String one, String other) {
         return names(one).contains(other);
     }

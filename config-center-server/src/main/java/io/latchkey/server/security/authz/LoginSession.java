@@ -1,16 +1,15 @@
 package io.latchkey.server.security.authz;
 
 /**
- * The time between signing in and signing out. The browser keeps the secret; the hash of the secret is the session's
- * name in the tree.
+ * A browser session. The browser holds the secret, whose hash is the session's znode name.
  *
- * @param passwordMark stands for the password that the session began with; a new password ends the session
- * @param untilMs since 1970
- * @param idles whether the session ends when nobody uses it. Each use is written to its node, so the last change of the
- *     node tells when the session was used. False for sessions of earlier releases, which did not write this
+ * @param passwordMark a fingerprint of the password at sign-in; a password change ends the session
+ * @param untilMs the expiry time, in epoch milliseconds
+ * @param idles whether the idle timeout applies. Use is written to the znode, so its modification time is the time of
+ *     last use. False for sessions from earlier releases, which did not record use
  */
 public record LoginSession(String user, String passwordMark, long untilMs, boolean idles) {
-    /** A session of the user as it is now. */
+    /** Creates a session for the user's current state. */
     public static LoginSession of(User user, long untilMs) {
         return new LoginSession(user.name(), mark(user), untilMs, true);
     }
@@ -19,7 +18,7 @@ public record LoginSession(String user, String passwordMark, long untilMs, boole
         return passwordMark.equals(mark(now));
     }
 
-    /** Changes when the password changes, and tells nothing about it. */
+    /** Returns a fingerprint that changes with the password without revealing anything about it. */
     private static String mark(User user) {
         return TokenFormat.hash(String.valueOf(user.password()));
     }

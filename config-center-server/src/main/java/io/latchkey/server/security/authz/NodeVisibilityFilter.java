@@ -9,18 +9,18 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * What somebody is told of a node that may be seen: lists and numbers of children without those that may not, and of a
- * folder on the way to something only what its being there tells. The same by HTTP and by the client port.
+ * Filters what a caller sees of a visible znode. Child lists and counts exclude hidden children, and a mere ancestor of
+ * a visible znode reveals only its existence. Used by both HTTP and the client port.
  */
 public final class NodeVisibilityFilter {
     private NodeVisibilityFilter() {}
 
-    /** The children that may be seen. */
+    /** Returns the visible children. */
     public static Collection<String> childNames(ReadScope scope, String path, ZNode node) {
         return seen(scope, path, node.childNames());
     }
 
-    /** @param names of children */
+    /** @param names the names of children */
     public static Collection<String> seen(ReadScope scope, String path, Collection<String> names) {
         if (isWhole(scope, path)) {
             return names;
@@ -34,14 +34,14 @@ public final class NodeVisibilityFilter {
         return seen;
     }
 
-    /** Whether everything below may be seen too. */
+    /** Returns whether the entire subtree is visible. */
     private static boolean isWhole(ReadScope scope, String path) {
         return scope == ReadScope.ALL || (!ReadScope.isAboveAll(path) && scope.of(path) == Sight.ALL);
     }
 
     /**
-     * The Stat that goes with that list. That of a folder on the way to something never changes: otherwise it would
-     * tell of the value there, and of children that may not be seen.
+     * Returns the Stat that matches the filtered child list. A mere ancestor's Stat is constant, because it would
+     * otherwise leak information about the value and the hidden children.
      */
     public static Stat stat(ReadScope scope, String path, ZNode node) {
         Stat stat = node.stat();
@@ -55,7 +55,7 @@ public final class NodeVisibilityFilter {
         return new Stat(stat.czxid(), stat.czxid(), stat.ctime(), stat.ctime(), 0, 0, 0, 0, 0, children, stat.czxid());
     }
 
-    /** How many nodes below this one may be seen. */
+    /** Returns the number of visible descendants. */
     public static int countBelow(ReadScope scope, String path, ZNode node) {
         int count = 0;
         for (String name : childNames(scope, path, node)) {
@@ -68,7 +68,7 @@ public final class NodeVisibilityFilter {
         return count;
     }
 
-    /** How many nodes lie below this one. */
+    /** Returns the total number of descendants. */
     public static int allBelow(ZNode top) {
         List<ZNode> left = new ArrayList<>(List.of(top));
         int count = 0;

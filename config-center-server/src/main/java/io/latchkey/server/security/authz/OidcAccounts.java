@@ -11,9 +11,9 @@ import java.util.Objects;
 import java.util.function.Predicate;
 
 /**
- * Which users are people of the company's provider. Each account has a node of its own beside the users, since a server
- * of an earlier release that changes a user drops the fields that it does not know. An account belongs to the user who
- * was made by the same transaction, not to a later one of that name.
+ * Stores the links between users and identity provider accounts. Each account is a separate znode, because an earlier
+ * release drops unknown fields when it updates a user. An account belongs to the user created in the same transaction,
+ * not to a later user with that name.
  */
 public final class OidcAccounts {
     public static final String PATH = AccessStore.ROOT + "/accounts";
@@ -39,7 +39,7 @@ public final class OidcAccounts {
                 .put("seenDay", person.seenDay()));
     }
 
-    /** Tells the users who they are at the provider, if they are known there. */
+    /** Attaches the provider account to each user that has one. */
     static void join(DataTree tree, Map<String, User> users) {
         ZNode accounts = tree.node(PATH);
         ZNode parent = tree.node(AccessStore.USERS);
@@ -63,7 +63,7 @@ public final class OidcAccounts {
     }
 
     /**
-     * A name for somebody new: as the provider says, or if somebody else has that, with the provider's host behind it.
+     * Returns the name for a new user: the provider's name, with the provider's host appended if it is already taken.
      */
     public static String freeName(String wished, String issuer, Predicate<String> taken) {
         String name = wished;

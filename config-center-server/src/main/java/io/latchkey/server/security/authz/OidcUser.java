@@ -6,10 +6,10 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Somebody who signs in with the company's provider.
+ * A user who signs in through the identity provider.
  *
- * @param names what the provider has called this person: user names and confirmed e-mail addresses
- * @param seenDay the day of the last sign-in there, counted from 1970; 0 if an earlier release has not noted it
+ * @param names the user names and verified email addresses that the provider has reported
+ * @param seenDay the epoch day of the last SSO sign-in, or 0 if an earlier release did not record it
  */
 public record OidcUser(ProviderAccount account, List<String> names, long seenDay) {
     private static final int NAMES_MAX = 20;
@@ -18,12 +18,15 @@ public record OidcUser(ProviderAccount account, List<String> names, long seenDay
         names = List.copyOf(names);
     }
 
-    /** Whether the provider has not let this person in for more than so many days. */
+    /** Returns whether the last SSO sign-in was more than {@code days} days ago. */
     boolean isUnseen(long nowMs, int days) {
         return seenDay > 0 && TimeUnit.MILLISECONDS.toDays(nowMs) > seenDay + days;
     }
 
-    /** After another sign-in. Old names stay, so that nobody becomes somebody else by a new one. */
+    /**
+     * Returns this user updated with a new sign-in. Old names are kept, so that a rename does not create a different
+     * person.
+     */
     public OidcUser seen(OidcUser now) {
         Set<String> all = new LinkedHashSet<>(names);
         all.addAll(now.names);
@@ -31,10 +34,10 @@ public record OidcUser(ProviderAccount account, List<String> names, long seenDay
     }
 
     /**
-     * Who somebody is at the company's provider. There a name may pass to somebody else; a subject never does.
+     * An account at the identity provider. A name can be reassigned, but a subject cannot.
      *
-     * @param issuer the provider's address
-     * @param subject what the provider calls the person, for programs
+     * @param issuer the provider's URL
+     * @param subject the provider's stable identifier for the person
      */
     public record ProviderAccount(String issuer, String subject) {}
 }

@@ -9,14 +9,14 @@ import javax.crypto.spec.PBEKeySpec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * PBKDF2 with HMAC-SHA-256, salted, written with its parameters as {@code pbkdf2-sha256:ROUNDS:SALT:HASH}. It takes a
- * tenth of a second of processor time, on purpose: never on an event loop.
+ * Salted PBKDF2 with HMAC-SHA-256, stored with its parameters as {@code pbkdf2-sha256:ROUNDS:SALT:HASH}. Hashing
+ * deliberately takes about 100 ms of CPU time and must never run on an event loop.
  */
 public final class PasswordHash {
-    /** As OWASP advises. */
+    /** As recommended by OWASP. */
     public static final int ROUNDS = 600_000;
 
-    /** Tells what is right when {@link #isPassword} says no. */
+    /** Describes the rule that {@link #isPassword} enforces. */
     public static final String PASSWORD = "a password must have 8 to 1000 characters";
 
     private static final String SCHEME = "pbkdf2-sha256";
@@ -43,16 +43,16 @@ public final class PasswordHash {
                 text.encodeToString(hash(password, salt, rounds)));
     }
 
-    /** Makes a hash that takes as many rounds as it is told. */
+    /** Computes a hash with the given number of rounds. */
     public interface Hashing {
         byte[] hash(String password, byte[] salt, int rounds);
     }
 
     /**
-     * Whether this is the password. Takes the same number of rounds for each stored one: {@code roundsInAll}, and one
-     * more. So the time tells neither whose password was made with which setting, nor who exists.
+     * Returns whether the password matches. Always performs {@code roundsInAll} + 1 rounds, so that timing reveals
+     * neither the parameters of a hash nor whether the user exists.
      *
-     * @param roundsInAll at least those of the stored one
+     * @param roundsInAll at least the round count of the stored hash
      */
     public static boolean fits(String password, String stored, int roundsInAll, Hashing hashing) {
         String[] parts = stored.split(":", -1);
@@ -66,7 +66,7 @@ public final class PasswordHash {
         return rest.length > 0 && MessageDigest.isEqual(Base64.getDecoder().decode(parts[3]), found);
     }
 
-    /** How many rounds a stored password takes; 0 if there is none, or if this release can't tell. */
+    /** Returns the round count of a stored hash, or 0 if there is none or its format is unknown. */
     static int rounds(@Nullable String stored) {
         String[] parts = stored == null ? new String[0] : stored.split(":", -1);
         return parts.length == 4 && parts[0].equals(SCHEME) ? Integer.parseInt(parts[1]) : 0;

@@ -3,18 +3,19 @@ package io.latchkey.server.security.authz;
 import java.util.List;
 
 /**
- * Allows one verb on some targets. Who may take a lock or take part in an election may also see who else does:
- * Curator's locks need to know who stands before them.
+ * Allows one action on a set of resources. Permission to acquire a lock or join an election implies permission to see
+ * the other participants, because Curator's locks must find their predecessor.
  *
- * @param scope covers the target of that name and all levels below it; with {@code *} at its end all names that begin
- *     so
+ * @param scope covers the named resource and everything under it; a trailing {@code *} matches any name with that
+ *     prefix
  */
 public record Permission(Action verb, Resource scope) {
     /**
-     * Reads a rule as people write it: a verb, a space, and a target as {@link Resource#parse} has it. A verb alone is
-     * for all targets that it is usual for: keys to read and to write, locks to lock, the ensemble to administer.
+     * Parses a rule: an action, a space, and a resource in the syntax of {@link Resource#parse}. An action without a
+     * resource applies to all resources of its usual type: keys for read and write, locks for lock, and the cluster for
+     * administer.
      *
-     * @throws IllegalArgumentException if it is none; the message says why
+     * @throws IllegalArgumentException if the rule is malformed; the message gives the reason
      */
     public static Permission parse(String text) {
         String[] words = text.strip().split("\\s+", 2);
@@ -31,33 +32,33 @@ public record Permission(Action verb, Resource scope) {
         } else if (isToQueue()) {
             return reading().covers(wanted, target);
         }
-        // who may write an election's nodes may take part in it
+        // Permission to write an election's znodes implies permission to join it.
         return wanted == Action.LOCK
                 && target.kind() == Resource.Kind.ELECTION
                 && covers(Action.WRITE, target.inTree());
     }
 
-    /** Whether it lets somebody take part in elections, which servers of earlier releases do not know. */
+    /** Returns whether the rule allows joining elections, which earlier releases do not support. */
     boolean isForCandidates() {
         return scope.kind() == Resource.Kind.ELECTION;
     }
 
-    /** Whether it lets somebody stand in queues, of locks or of candidates. */
+    /** Returns whether the rule allows joining lock or election queues. */
     private boolean isToQueue() {
         return isForCandidates() || (verb == Action.LOCK && scope.kind() == Resource.Kind.LOCK);
     }
 
-    /** That those in a queue may see the others. */
+    /** Returns the implied rule that lets queue members see each other. */
     private Permission reading() {
         return new Permission(Action.READ, scope.inTree());
     }
 
-    /** The same in rules that allow one verb on one kind of target each. */
+    /** Splits the rule into rules with one action and one resource type each. */
     public List<Permission> parts() {
         return isToQueue() ? List.of(this, reading()) : List.of(this);
     }
 
-    /** Whether the rule says anything of that verb and that kind of target. */
+    /** Returns whether the rule applies to the action and resource type. */
     boolean isFor(Action wanted, Resource.Kind kind) {
         return verb == wanted && scope.kind() == kind;
     }
@@ -66,7 +67,10 @@ public record Permission(Action verb, Resource scope) {
         return new NamePattern(scope.name());
     }
 
-    /** Whether the rule allows this for something below the target. Then people may see that something is there. */
+    /**
+     * Returns whether the rule allows the action on something under the target, which makes the target's existence
+     * visible.
+     */
     boolean reachesBelow(Action wanted, Resource target) {
         if (isToQueue() && wanted == Action.READ) {
             return reading().reachesBelow(wanted, target);
@@ -80,14 +84,14 @@ public record Permission(Action verb, Resource scope) {
     }
 
     /**
-     * Which names a {@link Permission} is for: one and all levels below it, or with {@code *} at its end all that begin so.
-     * Makes no objects when it looks at a name, since each read asks.
+     * The names that a {@link Permission} covers: one name and everything under it, or any name with the prefix if the
+     * pattern ends in {@code *}. Matching does not allocate, because it runs for every read.
      */
     static final class NamePattern {
         private static final String ANY_REST = "*";
 
         private final String beginning;
-        /** Whether anything may follow, and not only a further level. */
+        /** Whether any suffix matches, rather than only a further level. */
         private final boolean open;
 
         NamePattern(String text) {
@@ -99,13 +103,13 @@ public record Permission(Action verb, Resource scope) {
             return beginning.isEmpty();
         }
 
-        /** @param from where the name begins in the text, which ends with it */
+        /** @param from the index at which the name starts; it extends to the end of the text */
         boolean covers(String text, int from) {
             int end = from + beginning.length();
             return text.startsWith(beginning, from) && (open || text.length() == end || text.charAt(end) == '/');
         }
 
-        /** Whether there are names below this one that are covered. */
+        /** Returns whether any name under this one is covered. */
         boolean reachesBelow(String text, int from) {
             int length = text.length() - from;
             return length == 0

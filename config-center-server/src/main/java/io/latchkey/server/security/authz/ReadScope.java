@@ -6,15 +6,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What somebody may read, worked out once for one version of the rights, because each read asks. It says of each path
- * what the rules say of its {@link Resource}. Belongs to one thread, but for {@link #ALL}.
+ * What an identity may read, precomputed per policy version because every read consults it. For each path, it gives the
+ * same result as the rules do for its {@link Resource}. Confined to one thread, except for {@link #ALL}.
  */
 public final class ReadScope {
-    /** Everything there is, but for what no client may read. */
+    /** Everything except the paths that no client may read. */
     public static final ReadScope ALL = new ReadScope(List.of());
 
     private final VerbScope allowed;
-    /** The last path that was asked about. A request asks several times about the same one. */
+    /** The last path queried. A request queries the same path several times. */
     private @Nullable String lastPath;
 
     private Sight lastSight = Sight.NOTHING;
@@ -23,11 +23,11 @@ public final class ReadScope {
         allowed = new VerbScope(Action.READ, Action.READ, rules);
     }
 
-    /** How much may be seen of the node at that path, whether there is one or not. */
-    @SuppressWarnings("ReferenceEquality") // whether it is the same text is worth no look at it
+    /** Returns the visibility of the path, whether or not the znode exists. */
+    @SuppressWarnings("ReferenceEquality") // An identity check suffices; comparing the contents is not worth the cost.
     public Sight of(String path) {
         if (this == ALL) {
-            return AccessStore.isSecret(path) ? Sight.NOTHING : Sight.ALL; // which threads share
+            return AccessStore.isSecret(path) ? Sight.NOTHING : Sight.ALL; // This instance is shared between threads.
         }
         if (path != lastPath) {
             lastSight = judged(path);
@@ -45,24 +45,25 @@ public final class ReadScope {
         return sight == Sight.WAY && Resource.leadsNowhere(path) ? Sight.NOTHING : sight;
     }
 
-    /** Whether keys, locks and other things lie below that path together. */
+    /** Returns whether the path is a common ancestor of keys, locks and other znodes. */
     static boolean isAboveAll(String path) {
         return path.length() <= 1 || path.equals("/latchkey");
     }
 
-    /** How much somebody may see of what lies at a path of the tree. */
+    /** How much of a path an identity may see. */
     public enum Sight {
         /** Nothing, not even whether it exists. */
         NOTHING,
-        /** Only that it is there, as a folder on the way to something below it. */
+        /** Only that it exists, as an ancestor of something visible. */
         WAY,
-        /** All of it. */
+        /** Everything. */
         ALL
     }
 
     /**
-     * Where some rules allow one verb, worked out once for one version of the rights, because each request of the
-     * client port asks. It says of each path what the rules say of its {@link Resource}. Belongs to one thread.
+     * Where a set of rules allows one action, precomputed per policy version because every request on the client port
+     * consults it. For each path, it gives the same result as the rules do for its {@link Resource}. Confined to one
+     * thread.
      */
     static final class VerbScope {
         private final NamePatterns keys;
@@ -70,7 +71,7 @@ public final class ReadScope {
         private final NamePatterns paths;
         private final NamePatterns server;
 
-        /** @param ofLocks the verb that it takes for the queues of locks */
+        /** @param ofLocks the action required for lock queues */
         VerbScope(Action verb, Action ofLocks, List<Permission> rules) {
             keys = NamePatterns.of(verb, Resource.Kind.CONFIG, rules);
             locks = NamePatterns.of(ofLocks, Resource.Kind.LOCK, rules);
@@ -78,7 +79,7 @@ public final class ReadScope {
             server = NamePatterns.of(verb, Resource.Kind.SERVER, rules);
         }
 
-        /** {@link Sight#WAY} if the verb is allowed only for something below that path. */
+        /** Returns {@link Sight#WAY} if the action is allowed only under the path. */
         Sight of(String path) {
             if (Resource.endsWithName(path)) {
                 Resource.Kind kind = Resource.kindOf(path);
@@ -97,7 +98,7 @@ public final class ReadScope {
             };
         }
 
-        /** Whether it is allowed for anything that {@code /latchkey} tells of. */
+        /** Returns whether the action is allowed for anything that {@code /latchkey} describes. */
         boolean hasNames() {
             return !server.isNothing() || !keys.isNothing() || !locks.isNothing();
         }
@@ -107,14 +108,16 @@ public final class ReadScope {
         }
 
         /**
-         * The names of one kind of target for which rules allow one verb. Belongs to one thread, but for {@link #ALL}.
+         * The names of one resource type for which rules allow one action. Confined to one thread, except for {@link
+         * #ALL}.
          */
         private static final class NamePatterns {
             static final NamePatterns ALL = new NamePatterns(new NamePattern[] {new NamePattern("")});
 
             private final NamePattern[] names;
             /**
-             * The one that covered the name before, since most clients stay in one place. Never set where there is one.
+             * The most recently matched pattern, because most clients stay in one subtree. Never set if there is only
+             * one pattern.
              */
             private @Nullable NamePattern latest;
 
@@ -131,7 +134,7 @@ public final class ReadScope {
                 return Stream.of(names).anyMatch(NamePattern::coversAll) ? ALL : new NamePatterns(names);
             }
 
-            /** @param from where the name begins in the text, which ends with it */
+            /** @param from the index at which the name starts; it extends to the end of the text */
             Sight of(String text, int from) {
                 NamePattern before = latest;
                 if (before != null && before.covers(text, from)) {

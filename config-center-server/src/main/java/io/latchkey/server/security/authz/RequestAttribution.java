@@ -7,21 +7,21 @@ import io.latchkey.zab.tree.Id;
 import java.util.List;
 
 /**
- * In whose name a request is submitted, and by which way it came. This travels with the request to the leader, as ids
- * of its {@link Caller} that no client can prove.
+ * The identity on whose behalf a request is submitted, and its channel. It travels to the leader as {@link Caller} IDs
+ * that no client can forge.
  *
- * @param who as proved
- * @param door {@link #HTTP}, {@link #CLIENT_PORT} or {@code server}; the origin says it more exactly
+ * @param who the authenticated identity
+ * @param door {@link #HTTP}, {@link #CLIENT_PORT} or {@code server}; the origin has more detail
  */
 public record RequestAttribution(String who, String door, RequestOrigin origin) {
-    /** The way of requests from the HTTP API and the admin UI. */
+    /** The channel of requests from the HTTP API and the admin UI. */
     public static final String HTTP = "http";
 
     public static final String CLIENT_PORT = "client port";
-    /** What a server does by itself. */
+    /** Attributes an action to the server itself. */
     public static final RequestAttribution SERVER = new RequestAttribution("server", "", "server");
 
-    /** Scheme of the id of somebody who has signed in. */
+    /** The ID scheme of an authenticated user. */
     public static final String USER = "latchkey";
     /** Scheme of the ID of an application that authenticated with an access token. */
     public static final String TOKEN = "latchkey-token";
@@ -36,12 +36,12 @@ public record RequestAttribution(String who, String door, RequestOrigin origin) 
         return origin.address();
     }
 
-    /** The same for somebody who has only just proved who he is. */
+    /** Returns a copy attributed to an identity that has just authenticated. */
     public RequestAttribution by(String name) {
         return new RequestAttribution(name, door, origin);
     }
 
-    /** A caller to whom no ACL applies. The server has checked the rights before. */
+    /** Returns a caller that bypasses ACLs. The server must already have checked permissions. */
     public Caller caller() {
         return addOrigin(new Caller(List.of(new Id(USER, who)), true));
     }
@@ -62,7 +62,7 @@ public record RequestAttribution(String who, String door, RequestOrigin origin) 
         String door = requireNonNullElse(metadata.port(), CLIENT_PORT);
         boolean client = door.equals(CLIENT_PORT);
         return new RequestAttribution(
-                who.isEmpty() ? Identity.ADMIN_KEY.toString() : who, // the only identity without a name
+                who.isEmpty() ? Identity.ADMIN_KEY.toString() : who, // The only identity without a name.
                 door,
                 new RequestOrigin(
                         requireNonNullElse(metadata.address(), find(caller, IP, "")),
@@ -70,7 +70,7 @@ public record RequestAttribution(String who, String door, RequestOrigin origin) 
                         client ? claimed(caller, who) : requireNonNullElse(metadata.clientInfo(), "")));
     }
 
-    /** The name by which a client wants to be known to ACLs: it need not be that of a user. */
+    /** Returns the name that a client claims for ACLs, which need not be a user. */
     private static String claimed(Caller caller, String who) {
         String name = find(caller, "digest", "").replaceFirst(":.*", "");
         return name.isEmpty() || name.equals(who) ? "" : "digest " + name;

@@ -6,38 +6,38 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is read, written, locked or administered.
+ * A resource that is read, written, locked or administered.
  *
- * @param name with {@code /} between its levels but not at its ends; empty for everything of that kind
+ * @param name levels separated by {@code /}, without a leading or trailing slash; empty for all resources of the type
  */
 public record Resource(Kind kind, String name) {
-    /** Clients know what is below these paths by other names than the paths. */
+    /** Clients refer to the contents of these paths by name rather than by path. */
     private static final String CONFIG_ROOT = "config";
 
     private static final String LOCK_ROOT = "locks";
     private static final String ELECTION_ROOT = "elections";
-    /** Below it, names are made up from the paths. */
+    /** The subtree in which resource names are derived from paths. */
     private static final String KEPT = "/latchkey/";
 
     /**
-     * Stands for something that does not tell which keys or locks it is about. No history has such a name, so only
-     * rules for all of the namespace, or for all locks, cover it.
+     * Stands for data that does not reveal which keys or locks it concerns. No history has this name, so only rules for
+     * the whole namespace or for all locks cover it.
      */
     private static final String OF_ALL = "~#";
 
-    /** Kinds of names. */
+    /** The resource type. */
     public enum Kind {
-        /** A key of the configuration, behind its namespace. */
+        /** A configuration key, prefixed with its namespace. */
         CONFIG,
         LOCK,
         /**
-         * An election as its candidates see it. Elections are ordinary paths of the tree, so whoever may write these
-         * may do more there.
+         * An election as seen by its candidates. Elections are ordinary paths, so write permission on the path allows
+         * more.
          */
         ELECTION,
-        /** A path of the tree that is neither a key nor a lock. */
+        /** A path that is neither a key nor a lock. */
         PATH,
-        /** The ensemble: its members, sessions and figures. It has no names. */
+        /** The cluster: its members, sessions and metrics. This type has no names. */
         SERVER;
 
         String word() {
@@ -49,7 +49,7 @@ public record Resource(Kind kind, String name) {
         name = trimmed(name);
     }
 
-    /** All of the ensemble. */
+    /** The whole cluster. */
     public static final Resource ENSEMBLE = new Resource(Kind.SERVER, "");
 
     public static Resource namespace(String namespace) {
@@ -68,7 +68,7 @@ public record Resource(Kind kind, String name) {
         return new Resource(Kind.ELECTION, name);
     }
 
-    /** The election that has its queue at this path; null if elections lie elsewhere. */
+    /** Returns the election whose queue is at this path, or null if the path is outside the election root. */
     static @Nullable Resource electionAt(String path) {
         String name = trimmed(path);
         return isAtOrBelow(name, ELECTION_ROOT)
@@ -76,17 +76,20 @@ public record Resource(Kind kind, String name) {
                 : null;
     }
 
-    /** The path of an election. */
+    /** Returns the path resource of an election. */
     private static Resource electionPath(String name) {
         return new Resource(Kind.PATH, trimmed(ELECTION_ROOT + "/" + trimmed(name)));
     }
 
-    /** What an election is for those who read or write its nodes; all others are the same. */
+    /**
+     * Returns an election's path resource, which applies to reads and writes of its znodes. Other resources are
+     * unchanged.
+     */
     Resource inTree() {
         return kind == Kind.ELECTION ? electionPath(name) : this;
     }
 
-    /** What lies at a path of the tree. So a key or a lock is the same target by HTTP and by the client port. */
+    /** Returns the resource at a path, so that a key or lock is the same resource over HTTP and on the client port. */
     public static Resource path(String path) {
         String name = trimmed(path);
         if (isAtOrBelow(name, CONFIG_ROOT)) {
@@ -124,8 +127,8 @@ public record Resource(Kind kind, String name) {
     }
 
     /**
-     * Whether the node at that path leads to no other target than its own: a key's history is one node, whatever keys
-     * lie below that key.
+     * Returns whether the znode leads to no resource other than its own. A key's history is a single znode, regardless
+     * of the keys under that key.
      */
     static boolean leadsNowhere(String path) {
         ReservedPath claim = path.startsWith(KEPT) ? claim(path.substring(1)) : null;
@@ -134,7 +137,7 @@ public record Resource(Kind kind, String name) {
                 && path.indexOf('/', claim.path().length() + 1) > 0;
     }
 
-    /** @param name a namespace, the name of a key in the history, and a version, as far as they are there */
+    /** @param name a namespace, optionally followed by a key's history name and a version */
     private static Resource ofHistory(String name) {
         int slash = name.indexOf('/');
         if (slash < 0) {
@@ -146,8 +149,8 @@ public record Resource(Kind kind, String name) {
     }
 
     /**
-     * Whether the path ends with the name that its target has. Then {@link #kindOf} and {@link #nameStart} tell of the
-     * target without making one.
+     * Returns whether the path ends with its resource's name, in which case {@link #kindOf} and {@link #nameStart}
+     * describe the resource without allocating it.
      */
     static boolean endsWithName(String path) {
         int last = path.length() - 1;
@@ -179,11 +182,11 @@ public record Resource(Kind kind, String name) {
     }
 
     /**
-     * As people write it: {@code orders/pool.max} for a key, {@code lock:orders/17}, {@code election:scheduler}, {@code
-     * path:/app}, {@code server}. For all verbs but {@link Action#LOCK}, an election is its path.
+     * Parses a resource: {@code orders/pool.max} for a key, {@code lock:orders/17}, {@code election:scheduler}, {@code
+     * path:/app} or {@code server}. For all actions except {@link Action#LOCK}, an election resolves to its path.
      *
-     * @param verb decides what a name without a kind means: a lock if the verb is to lock, otherwise a key
-     * @throws IllegalArgumentException if there is no such kind
+     * @param verb determines the type of an unprefixed name: a lock for the lock action, otherwise a key
+     * @throws IllegalArgumentException if the type is unknown
      */
     public static Resource parse(Action verb, String text) {
         if (text.equals(Kind.SERVER.word())) {

@@ -7,19 +7,19 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A name for some rules. Somebody who has several roles may do what any of them allows. */
+/** A named set of rules. The permissions of several roles are additive. */
 public record Role(String name, List<Permission> rules) {
     public static final String ADMIN = "admin";
     /**
-     * What clients of the client port may do without signing in: everything, until an administrator gives this role
-     * other rules.
+     * The role of unauthenticated clients on the client port. It allows everything until an administrator changes its
+     * rules.
      */
     public static final String ANONYMOUS = "anonymous";
 
-    /** Roles that exist from the start and can't be changed. */
+    /** The predefined, immutable roles. */
     static final Map<String, Role> BUILT_IN = builtIn();
 
-    /** {@link #ANONYMOUS} as long as nobody has changed it. */
+    /** The default definition of {@link #ANONYMOUS}. */
     public static final Role FREE = role(
             ANONYMOUS,
             List.of("read config:", "write config:", "read lock:", "lock lock:", "read path:/", "write path:/"));
@@ -33,8 +33,8 @@ public record Role(String name, List<Permission> rules) {
     }
 
     /**
-     * A built-in role for one namespace alone, such as {@code service:orders}; null if the name means none. Locks are
-     * as in the whole role, the ensemble and other paths are left out.
+     * Returns a built-in role scoped to one namespace, such as {@code service:orders}, or null if the name denotes
+     * none. It keeps the lock permissions of the unscoped role and omits those for the cluster and other paths.
      */
     static @Nullable Role ofNamespace(String name) {
         int colon = name.indexOf(':');

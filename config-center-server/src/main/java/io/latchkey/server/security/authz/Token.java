@@ -4,17 +4,18 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What an application sends in place of a name and a password. The server keeps only a hash of its secret.
+ * An access token, which an application sends instead of a name and password. The server stores only a hash of its
+ * secret.
  *
- * @param id names the token in lists and records
- * @param name of the application that uses it, for people
- * @param user the user whom it signs in, with the roles that the user has at that time; empty if the token has roles of
- *             its own
- * @param hash as {@link TokenFormat#hash} makes it
- * @param madeBy who has made it
- * @param source id of the token with which this one ends, since it was made with that; empty if there is none
- * @param expiresMs since 1970; 0 if it does not
- * @param ended whether the leader has decided that the token has expired
+ * @param id identifies the token in lists and audit records
+ * @param name the display name of the application
+ * @param user the user that the token authenticates, with that user's current roles; empty if the token has its own
+ *     roles
+ * @param hash the result of {@link TokenFormat#hash}
+ * @param madeBy the creator
+ * @param source the ID of the parent token, with which this one ends; empty if there is none
+ * @param expiresMs the expiry time in epoch milliseconds, or 0 for none
+ * @param ended whether the leader has declared the token expired
  */
 public record Token(
         String id,
@@ -27,7 +28,7 @@ public record Token(
         long madeMs,
         long expiresMs,
         boolean ended) {
-    /** More than clocks jump as a rule: by some hours, or by a day. */
+    /** Exceeds typical clock jumps of a few hours or a day. */
     private static final long JUMP_MS = TimeUnit.HOURS.toMillis(25);
 
     private static final long SHOWN_MS = TimeUnit.DAYS.toMillis(30);
@@ -37,19 +38,19 @@ public record Token(
     }
 
     /**
-     * Whether nobody can sign in with the token any more. The leader decides this, since the clocks of other servers
-     * may be wrong. A leader of an earlier release does not decide it, so without it the token ends a day later.
+     * Returns whether the token can no longer authenticate. The leader decides this, because other servers' clocks may
+     * be wrong. A leader on an earlier release does not, in which case the token expires a day later.
      */
     boolean isExpired(long nowMs) {
         return ended || (expiresMs != 0 && nowMs - JUMP_MS >= expiresMs);
     }
 
-    /** Whether the leader has to end the token now. */
+    /** Returns whether the leader must end the token now. */
     boolean isDue(long nowMs) {
         return !ended && expiresMs != 0 && nowMs >= expiresMs;
     }
 
-    /** Whether the token expired so long ago that nobody needs to see it in the list. */
+    /** Returns whether the token expired so long ago that it need no longer be listed. */
     public boolean isOld(long nowMs) {
         return ended && nowMs - SHOWN_MS >= expiresMs;
     }

@@ -10,8 +10,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The text of a token, {@code lk_ID_SECRETCHECK}: programs that scan for secrets find it by its beginning, and its last
- * six characters reveal a typing error. Everybody who has the text is let in, so the server keeps only its hash.
+ * The text of a token, {@code lk_ID_SECRETCHECK}. Secret scanners recognize the prefix, and the last six characters are
+ * a checksum that detects typos. It is a bearer credential, so the server stores only its hash.
  */
 public record TokenFormat(String id, String text) {
     private static final Pattern FORM = Pattern.compile("lk_([a-z2-7]{8})_([A-Za-z0-9_-]{43})([A-Za-z0-9_-]{6})");
@@ -29,14 +29,14 @@ public record TokenFormat(String id, String text) {
         return new TokenFormat(id.toString(), "lk_" + body + check(body));
     }
 
-    /** A secret of 256 bits, in characters that headers and cookies can carry. */
+    /** Generates a 256-bit secret that is safe for headers and cookies. */
     public static String secret(SecureRandom random) {
         byte[] secret = new byte[SECRET_BYTES];
         random.nextBytes(secret);
         return Base64.getUrlEncoder().withoutPadding().encodeToString(secret);
     }
 
-    /** Null if this can't be a token. */
+    /** Returns null if the text is not a well-formed token. */
     public static @Nullable TokenFormat parse(String text) {
         Matcher form = FORM.matcher(text);
         return form.matches() && check(form.group(1) + "_" + form.group(2)).equals(form.group(3))
@@ -44,7 +44,7 @@ public record TokenFormat(String id, String text) {
                 : null;
     }
 
-    /** The hash by which a secret of this length is recognized. A slow hash is not needed for it. */
+    /** Returns the hash of a secret. A secret of this length does not need a slow hash. */
     public static String hash(String secret) {
         return Base64.getUrlEncoder().withoutPadding().encodeToString(Sha256.of(secret));
     }
@@ -58,7 +58,7 @@ public record TokenFormat(String id, String text) {
         return hash(body).substring(0, CHECK_LENGTH);
     }
 
-    /** Leaves out the secret, which must not reach a log. */
+    /** Omits the secret, which must not be logged. */
     @Override
     public String toString() {
         return "token " + id;

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Which tokens end together with which others, and for whom they were made. */
+/** Tracks which tokens derive from which, and who created them. */
 public final class TokenLineage {
     private final AccessPolicy rights;
     private final Collection<Token> tokens;
@@ -28,7 +28,7 @@ public final class TokenLineage {
         }
     }
 
-    /** These tokens, and all that were made with them. */
+    /** Returns the tokens and all tokens created with them. */
     public Set<Token> with(Collection<Token> first) {
         Set<Token> found = new LinkedHashSet<>(first);
         Deque<Token> next = new ArrayDeque<>(first);
@@ -42,7 +42,7 @@ public final class TokenLineage {
         return found;
     }
 
-    /** The valid tokens of applications that somebody has made, himself or with tokens that he has made. */
+    /** Returns the valid application tokens that an identity created, directly or through its tokens. */
     public List<Token> ofMaker(String maker) {
         return tokens.stream()
                 .filter(token -> !token.ended() && token.user().isEmpty())
@@ -50,7 +50,7 @@ public final class TokenLineage {
                 .toList();
     }
 
-    /** Who has made the token, or the first of the tokens by which it came about. */
+    /** Returns the creator of the token's root ancestor. */
     public String maker(Token token) {
         Token first = token;
         Set<String> seen = new HashSet<>();
@@ -64,7 +64,7 @@ public final class TokenLineage {
         return token.source().isEmpty() ? null : rights.token(token.source());
     }
 
-    /** The valid tokens that sign in a user, the oldest first. */
+    /** Returns the user's valid personal tokens, oldest first. */
     public List<Token> ofUser(String user) {
         return tokens.stream()
                 .filter(token -> !token.ended() && token.user().equals(user))
@@ -73,10 +73,10 @@ public final class TokenLineage {
     }
 
     /**
-     * Tokens that have to end now: their time is over, or what they belong to has ended. A server of an earlier release
-     * may have ended that, and such a server ends nothing else with it.
+     * Returns the tokens that must end now, because they have expired or their owner or parent has ended. An earlier
+     * release may have ended the latter without cascading.
      *
-     * @param unseenDays as in {@link TokenLifetimePolicy}
+     * @param unseenDays see {@link TokenLifetimePolicy}
      */
     public List<Token> due(long nowMs, int unseenDays) {
         return tokens.stream()
@@ -85,14 +85,14 @@ public final class TokenLineage {
                 .toList();
     }
 
-    /** Whether the company's provider has not let in the token's user for so long that he may have left. */
+    /** Returns whether the token's user has not signed in through SSO for so long that they may have left. */
     private boolean isUnseen(Token token, long nowMs, int unseenDays) {
         User user = rights.user(token.user());
         OidcUser person = user == null ? null : user.person();
         return person != null && unseenDays > 0 && person.isUnseen(nowMs, unseenDays);
     }
 
-    /** People with tokens of their own of whom an earlier release has not noted when they were here. */
+    /** Returns the users with personal tokens whose last sign-in an earlier release did not record. */
     public List<User> neverSeen() {
         return tokens.stream()
                 .filter(token -> !token.ended() && !token.user().isEmpty())
@@ -104,10 +104,10 @@ public final class TokenLineage {
     }
 
     /**
-     * Whether nobody answers for a token any more: its maker is removed or disabled, or the company's provider has not
-     * let him in for long.
+     * Returns whether the token is orphaned: its creator is deleted, disabled, or has not signed in through SSO for a
+     * long time.
      *
-     * @param unseenDays what counts as long
+     * @param unseenDays the inactivity threshold
      */
     public boolean isOrphan(Token token, long nowMs, int unseenDays) {
         String maker = maker(token);

@@ -8,12 +8,12 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Somebody who signs in by name.
+ * A user account.
  *
- * @param password as {@link PasswordHash} writes it; null for a user who signs in only by other means
- * @param saslSecret as {@link SaslDigest#secret} makes it; null for a user who does not sign in by SASL
- * @param signedOut how often an administrator has ended all by which the user had signed in
- * @param person as the company's provider knows him or her; null for a user who was made here
+ * @param password the hash in the format of {@link PasswordHash}, or null if the user has no password
+ * @param saslSecret the result of {@link SaslDigest#secret}, or null if the user does not use SASL
+ * @param signedOut how many times an administrator has ended all of the user's sign-ins
+ * @param person the user's SSO identity, or null for a local user
  */
 public record User(
         String name,
@@ -23,7 +23,7 @@ public record User(
         boolean disabled,
         int signedOut,
         @Nullable OidcUser person) {
-    /** Tells what is right when {@link #isName} says no. */
+    /** Describes the rule that {@link #isName} enforces. */
     public static final String NAME =
             "a name must have 1 to 100 letters, digits or . _ @ + -, and start with a letter or digit";
 
@@ -33,13 +33,13 @@ public record User(
         roles = List.copyOf(roles);
     }
 
-    /** A user who was made here. */
+    /** Creates a local user. */
     public User(
             String name, @Nullable String password, @Nullable String saslSecret, List<String> roles, boolean disabled) {
         this(name, password, saslSecret, roles, disabled, 0, null);
     }
 
-    /** Whether this can be the name of a user, a role or a token. */
+    /** Returns whether the text is a valid user, role or token name. */
     public static boolean isName(String text) {
         return text.length() <= 100 && NAMES.matcher(text).matches();
     }
@@ -64,12 +64,12 @@ public record User(
         return new User(name, password, saslSecret, roles, disabled, signedOut, who);
     }
 
-    /** By which the company's provider knows this person; null for a user who was made here. */
+    /** Returns the identity provider account, or null for a local user. */
     public @Nullable ProviderAccount account() {
         return person == null ? null : person.account();
     }
 
-    /** Whether who has signed in as this user has to do it again when the user becomes as the other. */
+    /** Returns whether changing this user to {@code then} invalidates its existing sign-ins. */
     public boolean hasToSignInAgain(User then) {
         return then.disabled() || signedOut != then.signedOut() || !Objects.equals(password, then.password());
     }

@@ -12,17 +12,17 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Which groups of the provider have which roles here.
+ * Maps the identity provider's groups to roles.
  *
- * @param roles of each group
+ * @param roles the roles of each group
  */
 public record GroupRoleMapping(Map<String, Set<String>> roles) {
-    /** A group in quotes, or without commas, and its role; what follows the last equals sign. */
+    /** Matches a group, quoted or without commas, and its role, which follows the last equals sign. */
     private static final Pattern ENTRY = Pattern.compile(
             "(?:\"((?:[^\"]|\"\")*+)\"|([^\",\\r\\n][^,\\r\\n]*?))\\s*=\\s*([^\",=\\r\\n]*?)\\s*(?:[,\\r\\n]|$)");
 
     private static final Pattern GAP = Pattern.compile("[\\s,]*+");
-    /** How parts of a directory's name begin, which has commas itself. */
+    /** Prefixes of the components of an LDAP distinguished name, which itself contains commas. */
     private static final Set<String> PART_OF_A_NAME = Set.of("cn", "ou", "o", "dc", "c", "l", "uid");
 
     public GroupRoleMapping {
@@ -32,9 +32,9 @@ public record GroupRoleMapping(Map<String, Set<String>> roles) {
     }
 
     /**
-     * Reads {@code developers=editor, "CN=ops,OU=groups,DC=company"=admin}.
+     * Parses a mapping such as {@code developers=editor, "CN=ops,OU=groups,DC=company"=admin}.
      *
-     * @throws IllegalArgumentException if it is written otherwise; the message says where
+     * @throws IllegalArgumentException if the text is malformed; the message gives the location
      */
     public static GroupRoleMapping parse(String text) {
         Map<String, Set<String>> roles = new LinkedHashMap<>();
@@ -62,7 +62,7 @@ public record GroupRoleMapping(Map<String, Set<String>> roles) {
         return gap.lookingAt() ? gap.end() : from;
     }
 
-    /** What somebody may be here who is in these groups. */
+    /** Returns the roles of a member of these groups. */
     List<String> of(Collection<String> groups) {
         Set<String> found = new LinkedHashSet<>();
         groups.forEach(group -> found.addAll(roles.getOrDefault(plain(group), Set.of())));
@@ -70,8 +70,8 @@ public record GroupRoleMapping(Map<String, Set<String>> roles) {
     }
 
     /**
-     * Keycloak tells the path of a group, as {@code /developers} or {@code /company/ops}. Only the first slash may be
-     * left out: who may make groups somewhere below must not get the roles of one above.
+     * Normalizes a Keycloak group path such as {@code /developers} or {@code /company/ops}. Only the leading slash may
+     * be omitted, so that creating a nested group cannot confer the roles of a top-level one.
      */
     private static String plain(String group) {
         return group.startsWith("/") ? group.substring(1) : group;

@@ -20,7 +20,7 @@ import java.text.ParseException;
 import java.util.Map;
 import java.util.Set;
 
-/** Reads what a provider has signed, and nothing else. Blocks when its keys are not known yet; any thread. */
+/** Verifies and parses the tokens that the provider has signed. Thread-safe; blocks while fetching keys. */
 final class JwtVerifier {
     private static final Set<JWSAlgorithm> ALGORITHMS = Set.of(
             JWSAlgorithm.RS256,
@@ -41,7 +41,7 @@ final class JwtVerifier {
     private final TrustedIssuers issuers;
     private final JWKSource<SecurityContext> keys;
 
-    /** The keys are fetched when they are needed, and again when the provider signs with an unknown one. */
+    /** Keys are fetched on demand, and again when a token is signed with an unknown key. */
     JwtVerifier(OidcDiscoveryMetadata provider, OidcHttpClient http) throws OidcProvider.Refused {
         issuers = provider.issuers();
         try {
@@ -53,7 +53,7 @@ final class JwtVerifier {
         }
     }
 
-    /** What a token says of who has signed in; it must be for this client and this sign-in. */
+    /** Returns the claims of an ID token, which must have been issued for this client and this sign-in. */
     Map<String, Object> identity(String token, String clientId, String nonce) throws OidcProvider.Refused {
         JWTClaimsSet exact = new JWTClaimsSet.Builder().claim("nonce", nonce).build();
         try {
@@ -65,13 +65,15 @@ final class JwtVerifier {
         }
     }
 
-    /** What else the provider has signed for the same person; empty if that is not for us to read. */
+    /**
+     * Returns the claims of another signed token for the same subject, or an empty map if this client cannot read it.
+     */
     Map<String, Object> more(String token, String subject) {
         JWTClaimsSet exact = new JWTClaimsSet.Builder().subject(subject).build();
         try {
             return claims(token, ANY, new DefaultJWTClaimsVerifier<>(exact, Set.of()));
         } catch (ParseException | BadJOSEException | JOSEException e) {
-            return Map.of(); // to us such a token need be no more than a word
+            return Map.of(); // Such a token may be opaque to the client.
         }
     }
 

@@ -5,14 +5,14 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which provider to use, and how.
+ * The OpenID Connect provider and its client settings.
  *
- * @param issuer its address, below which its description is found
- * @param clientId how the provider calls these servers
- * @param people who is let in
- * @param callback where the provider sends people back to, as it is registered there
- * @param scopes what to ask for; null for what name and groups usually take
- * @param authority who signs the provider's certificate; null for those whom Java trusts
+ * @param issuer the base URL of the discovery metadata
+ * @param clientId the client ID registered for these servers
+ * @param people the rules for accepting users
+ * @param callback the redirect URI registered with the provider
+ * @param scopes the scopes to request, or null for those usually needed for name and groups
+ * @param authority the CA of the provider's certificate, or null for the JVM truststore
  */
 public record OidcConfig(
         String issuer,
@@ -22,20 +22,20 @@ public record OidcConfig(
         String callback,
         @Nullable String scopes,
         @Nullable KeyStoreSource authority) {
-    /** Below the address of the servers. */
+    /** The callback path, relative to the servers' URL. */
     public static final String CALLBACK = "/api/v1/access/callback";
 
     /**
-     * What the provider says of people, and what they may be here.
+     * Maps the provider's claims to users and roles.
      *
-     * @param nameClaim the claim that has the user's name
-     * @param groupsClaim the claim that has the user's groups
-     * @param roles of the groups; somebody who is in none of these groups is not let in
-     * @param tenants ids of the companies whose people are let in, where the provider serves several; else empty
+     * @param nameClaim the claim that holds the user name
+     * @param groupsClaim the claim that holds the groups
+     * @param roles the roles of each group; a user in none of these groups is rejected
+     * @param tenants the accepted tenant IDs of a multi-tenant provider, otherwise empty
      */
     public record People(String nameClaim, String groupsClaim, GroupRoleMapping roles, Set<String> tenants) {}
 
-    /** Without the secret. */
+    /** Omits the secret. */
     @Override
     public String toString() {
         return "provider " + issuer + " for " + clientId;

@@ -8,15 +8,15 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a provider tells of itself below its address.
+ * The provider's discovery metadata.
  *
- * @param issuers as its tokens name it
- * @param authorization where browsers are sent
- * @param token where a code is changed for tokens
- * @param userInfo tells more about a person; null if there is none
- * @param keys with which it signs
- * @param scopes that may be asked for; null if it does not say
- * @param proofs how a program may prove to it who it is; null if it does not say
+ * @param issuers the issuers named in its tokens
+ * @param authorization the authorization endpoint
+ * @param token the token endpoint
+ * @param userInfo the UserInfo endpoint, or null
+ * @param keys the URL of the signing keys
+ * @param scopes the supported scopes, or null if unspecified
+ * @param proofs the supported client authentication methods, or null if unspecified
  */
 record OidcDiscoveryMetadata(
         TrustedIssuers issuers,
@@ -26,14 +26,14 @@ record OidcDiscoveryMetadata(
         String keys,
         @Nullable List<String> scopes,
         @Nullable List<String> proofs) {
-    /** The first has to be asked for; the others bring name and groups where providers know them. */
+    /** The first scope is required. The others supply the name and groups where supported. */
     private static final List<String> WANTED = List.of("openid", "profile", "email", "groups");
 
     /**
-     * Reads it.
+     * Parses the metadata.
      *
-     * @param tenants who is let in by a provider that serves several companies
-     * @throws OidcProvider.Refused if something is missing, or it is that of another provider
+     * @param tenants the tenants to accept from a multi-tenant provider
+     * @throws OidcProvider.Refused if the metadata is incomplete or belongs to another provider
      */
     static OidcDiscoveryMetadata of(JsonObject said, String address, Set<String> tenants) throws OidcProvider.Refused {
         TrustedIssuers issuers = TrustedIssuers.of(text(said, "issuer"), address, tenants);
@@ -67,7 +67,7 @@ record OidcDiscoveryMetadata(
         return texts;
     }
 
-    /** What to ask for when nobody has set it. Some providers refuse who asks for a scope that they don't have. */
+    /** Returns the default scopes. Some providers reject a request for an unsupported scope. */
     String usualScopes() {
         return String.join(
                 " ",
@@ -76,12 +76,12 @@ record OidcDiscoveryMetadata(
                         .toList());
     }
 
-    /** Where to send a browser. */
+    /** Returns the URL to redirect a browser to. */
     String authorization(String query) {
         return authorization + (authorization.indexOf('?') < 0 ? "?" : "&") + query;
     }
 
-    /** Whether a program may prove to it who it is by this method. */
+    /** Returns whether the provider supports the client authentication method. */
     boolean takes(String proof) {
         return proofs == null || proofs.contains(proof);
     }

@@ -19,17 +19,17 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
-/** Sends requests to the provider. All methods block; any thread. */
+/** The HTTP client for the identity provider. Thread-safe; all methods block. */
 final class OidcHttpClient implements ResourceRetriever {
     private static final Duration PATIENCE = Duration.ofSeconds(10);
-    /** Somebody may be in ten thousand groups. */
+    /** A user may be in 10,000 groups. */
     private static final int BYTES_MAX = 4 << 20;
 
     private static final int WORDS_MAX = 400;
 
     private final HttpClient http;
 
-    /** @param status of HTTP */
+    /** @param status the HTTP status code */
     record Answer(int status, String body) {
         boolean isOk() {
             return status == 200;
@@ -43,7 +43,7 @@ final class OidcHttpClient implements ResourceRetriever {
             }
         }
 
-        /** The error that it names, with its reason, in one line; or the status. */
+        /** Returns the error and its description on one line, or the status. */
         String error() {
             try {
                 JsonObject json = new JsonObject(body);
@@ -51,19 +51,19 @@ final class OidcHttpClient implements ResourceRetriever {
                     return words(error, json.getString("error_description"));
                 }
             } catch (DecodeException | ClassCastException e) {
-                return "status " + status; // a page for people
+                return "status " + status; // An HTML page.
             }
             return "status " + status;
         }
     }
 
-    /** @param tls tells whom to trust; null for those whom Java trusts */
+    /** @param tls the trust configuration, or null for the JVM truststore */
     OidcHttpClient(@Nullable SSLContext tls) {
         HttpClient.Builder builder = HttpClient.newBuilder().connectTimeout(PATIENCE);
         http = (tls == null ? builder : builder.sslContext(tls)).build();
     }
 
-    /** An error of OAuth, for a log and for people. */
+    /** Formats an OAuth error for logs and users. */
     static String words(String error, @Nullable String description) {
         String text = description == null ? error : error + ": " + description;
         String line = text.replaceAll("[\\p{Cntrl}\\s]+", " ").strip();
@@ -113,7 +113,7 @@ final class OidcHttpClient implements ResourceRetriever {
         }
     }
 
-    /** For the provider's keys, which may take as long as all else. */
+    /** Fetches the provider's keys, with the same timeout as other requests. */
     @Override
     public Resource retrieveResource(URL url) throws IOException {
         Answer answer = send(HttpRequest.newBuilder(URI.create(url.toString())));

@@ -12,8 +12,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds name and groups of somebody who has signed in. Many providers have them in the identity token; others tell them
- * only when they are asked for, or in the token that comes along.
+ * Resolves the name and groups of an authenticated user. Many providers include them in the ID token; others return
+ * them only on request, or in the access token.
  */
 record OidcIdentityResolver(
         String issuer,
@@ -22,14 +22,17 @@ record OidcIdentityResolver(
         OidcDiscoveryMetadata provider,
         JwtVerifier tokens) {
     private static final String USUAL_NAME = "preferred_username";
-    /** As long as an e-mail address can be. */
+    /** The maximum length of an email address. */
     private static final int NAME_MAX = 254;
-    /** Where AD FS and others have the name of a person. Names need not be unique: the subject tells who it is. */
+    /**
+     * The claims in which AD FS and other providers put the name. Names need not be unique, because the subject
+     * identifies the user.
+     */
     private static final List<String> OTHER_NAMES = List.of("upn", "email", "unique_name");
 
     /**
-     * @param identity what the identity token says
-     * @param accessToken with which more can be asked for; null if none has come
+     * @param identity the claims of the ID token
+     * @param accessToken the token for requesting more claims, or null
      */
     OidcProvider.Person find(Map<String, Object> identity, @Nullable String accessToken) throws OidcProvider.Refused {
         String subject = String.valueOf(identity.get("sub"));
@@ -51,7 +54,7 @@ record OidcIdentityResolver(
             throw OidcProvider.Refused.setUpWrongly("the identity provider did not return the claim '"
                     + people.nameClaim() + "' (http.oidcNameClaim); available claims: " + claims.names());
         }
-        // the address stays the same for people who were here before; of several companies, each has its own people
+        // Use the configured URL, which is stable for existing users. With multiple tenants, each has its own users.
         String of = provider.issuers().several() ? String.valueOf(identity.get("iss")) : issuer;
         List<String> groups = claims.groups(people.groupsClaim());
         OidcProvider.Person person = new OidcProvider.Person(
@@ -72,7 +75,7 @@ record OidcIdentityResolver(
         return name;
     }
 
-    /** By which other users are recognized as the same person. */
+    /** Returns the names by which other users are matched to the same person. */
     private static List<String> names(Claims claims, String name) {
         Set<String> names = new LinkedHashSet<>();
         String confirmed = "true".equals(String.valueOf(claims.find("email_verified"))) ? claims.text("email") : null;
@@ -97,7 +100,7 @@ record OidcIdentityResolver(
                         person);
     }
 
-    /** What the provider tells of the person when asked; empty if it tells nothing, or of somebody else. */
+    /** Returns the UserInfo claims, or an empty map if there are none or they describe another subject. */
     private Map<String, Object> userInfo(String accessToken, String subject) throws OidcProvider.Refused {
         if (provider.userInfo() == null) {
             return Map.of();
@@ -106,7 +109,7 @@ record OidcIdentityResolver(
                 .header("Authorization", "Bearer " + accessToken)
                 .header("Accept", "application/json"));
         if (!answer.isOk()) {
-            return Map.of(); // AD FS and others know nothing there; the identity token may be enough
+            return Map.of(); // AD FS and others return nothing here; the ID token may suffice.
         }
         if (!answer.body().stripLeading().startsWith("{")) {
             return tokens.more(answer.body().strip(), subject);
@@ -116,11 +119,11 @@ record OidcIdentityResolver(
     }
 
     /**
-     * The groups of somebody who is in so many that they don't fit into a token. Entra then names the place where they
-     * can be asked for, by the token that comes along.
+     * Fetches the groups of a user who has too many to fit in a token. Entra then names an endpoint that can be queried
+     * with the access token.
      */
     static final class GroupOverage {
-        /** Of Entra's clouds: the places that it names are closed, and these have taken over. */
+        /** The replacements for the retired hosts that Entra's clouds still name. */
         private static final Map<String, String> PRESENT_HOSTS = Map.of(
                 "graph.windows.net", "graph.microsoft.com",
                 "graph.microsoftazure.us", "graph.microsoft.us",
@@ -128,7 +131,7 @@ record OidcIdentityResolver(
 
         private GroupOverage() {}
 
-        /** Where to ask for the groups; null if they are in the token, or there are none. */
+        /** Returns the URL to query for groups, or null if they are in the token or there are none. */
         static @Nullable String place(Claims claims, String groupsClaim) {
             if (claims.find("_claim_names") instanceof Map<?, ?> names
                     && names.get(groupsClaim) instanceof String source
@@ -145,7 +148,7 @@ record OidcIdentityResolver(
             return null;
         }
 
-        /** @throws OidcProvider.Refused if they can't be had; the message says what helps */
+        /** @throws OidcProvider.Refused if the groups cannot be fetched; the message suggests a fix */
         static Map<String, Object> ask(OidcHttpClient http, String place, String accessToken, String groupsClaim)
                 throws OidcProvider.Refused {
             OidcHttpClient.Answer answer = http.ask(OidcHttpClient.to(place)
@@ -165,12 +168,12 @@ record OidcIdentityResolver(
     }
 
     /**
-     * What a provider says of a person, in one or several places. Any provider has a form of its own for groups.
+     * A user's claims, from one or more sources. Each provider has its own format for groups.
      *
-     * @param places the first that has a claim counts
+     * @param places the sources, in order of precedence
      */
     record Claims(List<Map<String, Object>> places) {
-        /** How groups are called that are objects and not just names. */
+        /** The fields that hold the name of a group that is an object. */
         private static final List<String> NAMES = List.of("name", "displayName", "display", "path", "id", "value");
 
         Claims {
@@ -183,7 +186,7 @@ record OidcIdentityResolver(
             return new Claims(all);
         }
 
-        /** A claim; null if there is none. Its name may be a path, as {@code realm_access.roles}. */
+        /** Returns a claim, or null if it is absent. The name may be a path such as {@code realm_access.roles}. */
         @Nullable
         Object find(String name) {
             for (Map<String, Object> place : places) {
@@ -195,7 +198,7 @@ record OidcIdentityResolver(
             return null;
         }
 
-        /** The name of a claim, or of a client on the way to it, may have dots itself, as addresses have. */
+        /** A path segment, such as a claim name or client ID, may itself contain dots, as URLs do. */
         private static @Nullable Object within(Map<?, ?> place, String name) {
             Object itself = place.get(name);
             for (int dot = name.indexOf('.'); itself == null && dot >= 0; dot = name.indexOf('.', dot + 1)) {
@@ -206,14 +209,17 @@ record OidcIdentityResolver(
             return itself;
         }
 
-        /** A claim that is a text or a number; null otherwise. */
+        /** Returns a string or numeric claim as text, otherwise null. */
         @Nullable
         String text(String name) {
             Object found = find(name);
             return found instanceof String || found instanceof Number ? found.toString() : null;
         }
 
-        /** The groups that a claim names: one text, a list of texts or objects, or an object whose keys they are. */
+        /**
+         * Returns the groups in a claim, which may be a string, a list of strings or objects, or an object keyed by
+         * group.
+         */
         List<String> groups(String name) {
             Object found = find(name);
             List<String> groups = new ArrayList<>();
@@ -242,7 +248,7 @@ record OidcIdentityResolver(
             return group instanceof String || group instanceof Number ? List.of(group.toString()) : List.of();
         }
 
-        /** The names of all claims, for people who look for the right one. */
+        /** Lists all claim names, to help an operator find the right one. */
         String names() {
             return String.join(
                     ", ",

@@ -25,10 +25,10 @@ import javax.crypto.spec.SecretKeySpec;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
-/** Talks to the provider, and trusts only what it has signed. All methods block; any thread. */
+/** An OpenID Connect client that trusts only what the provider has signed. Thread-safe; all methods block. */
 public final class OidcProvider {
     private static final long SIGN_IN_MS = Duration.ofMinutes(10).toMillis();
-    /** After that, the provider is asked again how it works. */
+    /** How long the discovery metadata is cached. */
     private static final long DESCRIPTION_MS = Duration.ofMinutes(10).toMillis();
 
     private final OidcConfig config;
@@ -36,46 +36,46 @@ public final class OidcProvider {
     private final SecureRandom random = new SecureRandom();
     private volatile @Nullable Known known;
 
-    /** The provider as it was when it was last asked. */
+    /** The provider's cached metadata. */
     private record Known(OidcHttpClient http, OidcDiscoveryMetadata description, JwtVerifier tokens, long untilMs) {}
 
     /**
-     * The beginning of a sign-in.
+     * A started sign-in.
      *
-     * @param address to which the browser is sent
-     * @param cookie that the browser keeps until it comes back
+     * @param address the URL to redirect the browser to
+     * @param cookie the cookie that the browser holds until the callback
      */
     public record Begun(String address, String cookie) {}
 
     /**
-     * Somebody whom the provider knows.
+     * A user authenticated by the provider.
      *
      * @param issuer the provider
-     * @param subject the person, for ever
-     * @param name what the person is called now; others may be called so too
-     * @param names that, the user name, and the e-mail address if the provider has confirmed it
-     * @param roles of this person here
+     * @param subject the permanent identifier
+     * @param name the current display name, which need not be unique
+     * @param names that name, the user name, and the email address if verified
+     * @param roles the user's local roles
      */
     public record Person(String issuer, String subject, String name, List<String> names, List<String> roles) {}
 
-    /** Somebody does not get in; the message says why. */
+    /** Thrown when a sign-in is rejected. The message gives the reason. */
     public static final class Refused extends Exception {
         private static final long serialVersionUID = 1;
 
         private final Kind kind;
         private final transient @Nullable Person person;
 
-        /** Who can do something about it. */
+        /** Classifies a failure by who can resolve it. */
         public enum Kind {
-            /** The person: by beginning again. */
+            /** The user must restart the sign-in. */
             BEGIN_AGAIN,
-            /** The person, at the provider. */
+            /** The user must resolve it at the provider. */
             DECLINED,
-            /** Whoever puts people into groups. */
+            /** An administrator of the provider must add the user to a group. */
             NO_ROLE,
-            /** Nobody here: the provider does not answer. */
+            /** The provider does not respond. */
             UNREACHABLE,
-            /** An administrator: provider and servers don't fit together. */
+            /** An administrator must fix a configuration mismatch between the provider and the servers. */
             SET_UP_WRONGLY
         }
 
@@ -93,7 +93,7 @@ public final class OidcProvider {
             return new Refused(Kind.BEGIN_AGAIN, message + "; sign in again", null);
         }
 
-        /** @param person who has no role any more; null if the provider has not told it for sure */
+        /** @param person the user who no longer has a role, or null if the provider's response is inconclusive */
         static Refused noRole(String message, @Nullable Person person) {
             return new Refused(Kind.NO_ROLE, message, null, person);
         }
@@ -111,7 +111,7 @@ public final class OidcProvider {
             return kind;
         }
 
-        /** Who may nothing here any more, as the provider says; null if that is not the reason. */
+        /** Returns the user who has lost all roles, or null if that is not the reason. */
         public @Nullable Person person() {
             return person;
         }
@@ -138,9 +138,9 @@ public final class OidcProvider {
     }
 
     /**
-     * The end of a sign-in.
+     * Completes a sign-in.
      *
-     * @param cookie as {@link #begin} has made it
+     * @param cookie the cookie created by {@link #begin}
      */
     public Person end(String cookie, String state, String code, long nowMs) throws Refused {
         SignInState begun = begun(cookie, state, nowMs);
@@ -166,7 +166,7 @@ public final class OidcProvider {
         return begun;
     }
 
-    /** What was known before counts on while the provider can't be asked again. */
+    /** Returns the provider's metadata. Stale metadata stays in use while the provider is unreachable. */
     private Known known(long nowMs) throws Refused {
         Known before = known;
         if (before != null && nowMs < before.untilMs()) {
@@ -212,14 +212,14 @@ public final class OidcProvider {
     }
 
     /**
-     * The end of a sign-in that the provider has declined.
+     * Completes a sign-in that the provider declined.
      *
-     * @param error of OAuth
-     * @param description what else the provider says; null if nothing
+     * @param error the OAuth error code
+     * @param description the error description, or null
      */
     public Refused declined(String cookie, String state, String error, @Nullable String description, long nowMs) {
         try {
-            begun(cookie, state, nowMs); // else anybody could put his words on a page of ours
+            begun(cookie, state, nowMs); // Validate the state, or an attacker could inject text into our page.
         } catch (Refused refused) {
             return refused;
         }
@@ -234,17 +234,17 @@ public final class OidcProvider {
     }
 
     /**
-     * Changes the code that a browser has brought for tokens. Providers differ in how they want these servers to prove
-     * who they are, and don't always say so; the way that has worked is tried first. Blocks; any thread.
+     * Exchanges an authorization code for tokens. Providers differ in the client authentication method they require and
+     * do not always advertise it, so the method that last succeeded is tried first. Thread-safe; blocks.
      */
     private final class CodeExchange {
         private volatile @Nullable Proof known;
 
         private enum Proof {
-            /** In a header, where both parts have to be encoded as in a form (RFC 6749, 2.3.1). */
+            /** Basic authentication with both parts form-encoded (RFC 6749, section 2.3.1). */
             HEADER("client_secret_basic"),
             FORM("client_secret_post"),
-            /** For providers that take the header as it is. */
+            /** For providers that do not decode the header. */
             PLAIN_HEADER("client_secret_basic");
 
             private final String method;
@@ -254,7 +254,7 @@ public final class OidcProvider {
             }
         }
 
-        /** @throws OidcProvider.Refused if the provider does not take the code, or does not know these servers */
+        /** @throws OidcProvider.Refused if the provider rejects the code or the client credentials */
         JsonObject tokens(OidcHttpClient http, OidcDiscoveryMetadata provider, String code, String verifier)
                 throws OidcProvider.Refused {
             Map<String, String> form = new TreeMap<>(Map.of(
@@ -323,7 +323,7 @@ public final class OidcProvider {
             return "Basic " + Base64.getEncoder().encodeToString(both.getBytes(StandardCharsets.UTF_8));
         }
 
-        /** As in addresses and forms. */
+        /** Encodes the fields for a query string or form. */
         static String form(Map<String, String> fields) {
             return fields.entrySet().stream()
                     .sorted(Map.Entry.comparingByKey())
@@ -332,17 +332,18 @@ public final class OidcProvider {
         }
 
         private static String encode(String text) {
-            return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("%7E", "~"); // secrets of Entra have it
+            return URLEncoder.encode(text, StandardCharsets.UTF_8)
+                    .replace("%7E", "~"); // Entra secrets contain this character.
         }
     }
 
     /**
-     * The data of one sign-in, from the moment the browser is sent to the provider until it comes back. The browser
-     * keeps them, encrypted with a secret that all servers know.
+     * The state of one sign-in, from the redirect to the provider until the callback. The browser holds it, encrypted
+     * with a secret shared by all servers.
      *
-     * @param state must come back with the answer; otherwise the answer belongs to somebody else
-     * @param nonce must be in the token; otherwise the token belongs to another sign-in
-     * @param verifier proves to the provider that the same server side begins and ends the sign-in
+     * @param state must match the callback, which otherwise belongs to another browser
+     * @param nonce must match the token, which otherwise belongs to another sign-in
+     * @param verifier the PKCE verifier, which proves that the same client starts and completes the sign-in
      */
     record SignInState(String state, String nonce, String verifier, long untilMs) {
         private static final int IV_BYTES = 12;
@@ -363,7 +364,10 @@ public final class OidcProvider {
             return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
         }
 
-        /** A hash of the verifier. The provider gets it at the beginning, and the verifier at the end. */
+        /**
+         * Returns the PKCE challenge, a hash of the verifier. The provider receives it at the start and the verifier at
+         * the end.
+         */
         String challenge() {
             return text(Sha256.of(verifier));
         }
@@ -389,7 +393,7 @@ public final class OidcProvider {
             }
         }
 
-        /** Null if the text was not encrypted with this secret, or is too old. */
+        /** Decrypts the state, or returns null if it was not encrypted with this secret or has expired. */
         static @Nullable SignInState open(String sealed, String secret, long nowMs) {
             try {
                 byte[] all = Base64.getUrlDecoder().decode(sealed);

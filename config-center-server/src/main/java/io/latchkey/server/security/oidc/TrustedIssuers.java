@@ -10,21 +10,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Whose tokens count. A provider should call itself as it is called here (OpenID Connect Discovery 1.0, 4.3). If it
- * calls itself otherwise, the address in the settings still says whom to believe, so people get in, and the log says
- * what to correct. Microsoft's has several addresses for one company and one for all companies, and none of them need
- * be the name in the tokens. All these are its own, so what it says at one of them counts, but for people of companies
- * that nobody has named.
+ * The issuers whose tokens are accepted. A provider's issuer should equal its configured URL (OpenID Connect Discovery
+ * 1.0, section 4.3). If it differs, the configured URL still establishes trust, so sign-in succeeds and the log
+ * explains what to correct.
  *
- * @param names of which a token must have one
- * @param several whether each is a company of its own, with its own people
+ * <p>Microsoft has several URLs per tenant and one for all tenants, and none of them need match the issuer in its
+ * tokens. Its metadata is trusted at any of these URLs, except that users of unlisted tenants are rejected.
+ *
+ * @param names the accepted issuer names
+ * @param several whether each name is a separate tenant with its own users
  */
 record TrustedIssuers(Set<String> names, boolean several) {
     private static final Logger log = LoggerFactory.getLogger(TrustedIssuers.class);
     private static final String TENANT = "{tenantid}";
     private static final List<String> ALL_TENANTS = List.of("common", "organizations", "consumers");
 
-    /** Of all its clouds; a dot in front stands for any name before it. */
+    /** The hosts of all Microsoft clouds. A leading dot matches any subdomain. */
     private static final List<String> MICROSOFTS = List.of(
             "login.microsoftonline.com",
             "login.microsoft.com",
@@ -38,12 +39,12 @@ record TrustedIssuers(Set<String> names, boolean several) {
             ".ciamlogin.com");
 
     /**
-     * What a provider's description allows.
+     * Derives the accepted issuers from the discovery metadata.
      *
-     * @param said how the provider calls itself; null if it does not say
-     * @param address where its description was found
-     * @param tenants who is let in by a provider that serves several companies
-     * @throws OidcProvider.Refused if it lets everybody in; the message says what to set
+     * @param said the issuer in the metadata, or null if absent
+     * @param address the URL of the metadata
+     * @param tenants the tenants to accept from a multi-tenant provider
+     * @throws OidcProvider.Refused if any tenant would be accepted; the message names the setting to change
      */
     static TrustedIssuers of(@Nullable String said, String address, Set<String> tenants) throws OidcProvider.Refused {
         if (said == null) {
@@ -76,7 +77,7 @@ record TrustedIssuers(Set<String> names, boolean several) {
                 : new TrustedIssuers(Set.of(said), false);
     }
 
-    /** People leave out the last slash, and some providers have one. */
+    /** Compares issuers, ignoring a trailing slash, which some providers use and operators often omit. */
     private static boolean same(String one, String other) {
         return one.replaceAll("/$", "").equals(other.replaceAll("/$", ""));
     }

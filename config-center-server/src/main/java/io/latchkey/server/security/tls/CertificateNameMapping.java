@@ -10,15 +10,15 @@ import javax.naming.ldap.LdapName;
 import javax.naming.ldap.Rdn;
 import org.jspecify.annotations.Nullable;
 
-/** Which name in a client's certificate is the name of the user. */
+/** Selects the field of a client certificate that holds the user name. */
 public enum CertificateNameMapping {
-    /** The common name of the subject, as with etcd and PostgreSQL. */
+    /** The subject's common name, as in etcd and PostgreSQL. */
     COMMON_NAME("commonName"),
-    /** Any host name among its alternative names. */
+    /** Any DNS name among the subject alternative names. */
     DNS_NAME("dnsName"),
-    /** Any mail address among its alternative names. */
+    /** Any email address among the subject alternative names. */
     EMAIL("email"),
-    /** Certificates sign nobody in. */
+    /** Certificates do not authenticate users. */
     NONE("none");
 
     private static final int EMAIL_TYPE = 1;
@@ -30,12 +30,12 @@ public enum CertificateNameMapping {
         this.word = word;
     }
 
-    /** The value in the settings. */
+    /** Returns the value used in settings. */
     public String word() {
         return word;
     }
 
-    /** @throws IllegalArgumentException if settings have no such value */
+    /** @throws IllegalArgumentException if the value is unknown */
     public static CertificateNameMapping parse(String word) {
         for (CertificateNameMapping name : values()) {
             if (name.word.equals(word)) {
@@ -45,7 +45,7 @@ public enum CertificateNameMapping {
         throw new IllegalArgumentException("'" + word + "' is not a supported certificate name field");
     }
 
-    /** All names of this kind in the certificate. */
+    /** Returns all names of this type in the certificate. */
     List<String> in(X509Certificate certificate) {
         try {
             return switch (this) {
@@ -55,13 +55,13 @@ public enum CertificateNameMapping {
                 case NONE -> List.of();
             };
         } catch (InvalidNameException | CertificateParsingException e) {
-            return List.of(); // the certificate is trusted, but names no user
+            return List.of(); // The certificate is trusted but names no user.
         }
     }
 
     private static List<String> commonName(X509Certificate certificate) throws InvalidNameException {
         List<Rdn> parts = new LdapName(certificate.getSubjectX500Principal().getName()).getRdns();
-        for (int i = parts.size() - 1; i >= 0; i--) { // the most specific part is last
+        for (int i = parts.size() - 1; i >= 0; i--) { // The most specific component is last.
             if (parts.get(i).getType().equalsIgnoreCase("CN") && parts.get(i).getValue() instanceof String name) {
                 return List.of(name);
             }

@@ -31,8 +31,8 @@ import javax.security.auth.x500.X500Principal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The authorities that a port trusts, and what they have revoked. New connections use a changed file once it has been
- * read. Any thread.
+ * The CAs that a port trusts, and their CRLs. A changed file applies to new connections once it has been reloaded.
+ * Thread-safe.
  */
 final class CertificateTrustStore extends X509ExtendedTrustManager {
     private final KeyStoreSource file;
@@ -53,9 +53,9 @@ final class CertificateTrustStore extends X509ExtendedTrustManager {
     }
 
     /**
-     * @param revoked where lists of revoked certificates are; null if there are none
-     * @throws IOException if the file has no certificate that could be trusted, or the lists are no good; the message
-     *     says what is wrong
+     * @param revoked the CRL settings, or null for none
+     * @throws IOException if the file contains no usable certificate or the CRLs are invalid; the message gives the
+     *     reason
      */
     static CertificateTrustStore of(KeyStoreSource file, @Nullable RevocationCheck revoked) throws IOException {
         CertificateTrustStore trust = new CertificateTrustStore(file, revoked, load(file, file.contents()));
@@ -64,10 +64,10 @@ final class CertificateTrustStore extends X509ExtendedTrustManager {
     }
 
     /**
-     * Reads the file of authorities again if it has changed.
+     * Reloads the CA file if it has changed.
      *
      * @return whether the file has changed
-     * @throws IOException if the changed file can't be used: then the authorities from before stay trusted
+     * @throws IOException if the changed file is unusable, in which case the previous CAs stay trusted
      */
     boolean refresh() throws IOException {
         Map<Path, String> contents = file.contents();
@@ -79,10 +79,10 @@ final class CertificateTrustStore extends X509ExtendedTrustManager {
     }
 
     /**
-     * Reads the lists of revoked certificates again if they have changed.
+     * Reloads the CRLs if they have changed.
      *
      * @return whether they have changed
-     * @throws IOException if the changed lists can't be used: then those from before stay in use
+     * @throws IOException if the changed CRLs are unusable, in which case the previous ones stay in use
      */
     boolean refreshRevoked() throws IOException {
         if (revoked == null) {
@@ -96,7 +96,7 @@ final class CertificateTrustStore extends X509ExtendedTrustManager {
         return true;
     }
 
-    /** When the last of the authorities ends; from then on nobody is trusted. */
+    /** Returns when the last CA expires, after which no certificate is trusted. */
     Instant expires() {
         Instant last = Instant.MIN;
         for (X509Certificate authority : getAcceptedIssuers()) {
@@ -106,14 +106,14 @@ final class CertificateTrustStore extends X509ExtendedTrustManager {
         return last;
     }
 
-    /** Which list of revoked certificates should have been replaced by now; null if none. */
+    /** Describes a CRL that is past its next update, or returns null if there is none. */
     @Nullable
     String overdueList(Instant now) {
         RevocationLists known = lists.lists();
         return known == null ? null : known.overdue(now);
     }
 
-    /** @throws CertificateException if one of these certificates is revoked, or nobody knows and that matters */
+    /** @throws CertificateException if a certificate is revoked, or its status is unknown in strict mode */
     void checkRevoked(X509Certificate[] chain) throws CertificateException {
         RevocationLists known = lists.lists();
         if (known != null) {
@@ -186,18 +186,18 @@ final class CertificateTrustStore extends X509ExtendedTrustManager {
     }
 
     /**
-     * Lists of certificates that an authority has revoked (CRL), as the files had them at one moment. Any thread.
+     * A snapshot of the certificate revocation lists (CRLs). Thread-safe.
      *
-     * <p>Java's own check would not do: it lets certificates in that a list names once the list is out of date, or it
-     * lets nobody in.
+     * <p>Java's built-in check is unsuitable: once a CRL is out of date, it either accepts the listed certificates or
+     * rejects all certificates.
      */
     record RevocationLists(Path place, List<SignedList> lists) {
         private static final long BYTES_MAX = 64L << 20;
 
         /**
-         * What the file has, or each file of the folder. Hidden ones are left out, as mounted secrets have them.
+         * Reads the file, or every file in the directory. Hidden files, which mounted secrets contain, are skipped.
          *
-         * @throws IOException if there is nothing, or too much
+         * @throws IOException if there is no content, or too much
          */
         static Map<Path, byte[]> contents(Path place) throws IOException {
             Map<Path, byte[]> contents = new TreeMap<>();
@@ -231,8 +231,8 @@ final class CertificateTrustStore extends X509ExtendedTrustManager {
         }
 
         /**
-         * @param authorities who are trusted
-         * @throws IOException if a file has no list, or one that a trusted authority of that name has not signed
+         * @param authorities the trusted CAs
+         * @throws IOException if a file contains no CRL, or a CRL that the trusted CA of that name did not sign
          */
         static RevocationLists of(Path place, Map<Path, byte[]> contents, X509Certificate[] authorities)
                 throws IOException {
@@ -265,8 +265,8 @@ final class CertificateTrustStore extends X509ExtendedTrustManager {
         }
 
         /**
-         * @param chain that somebody has shown, and that is trusted otherwise
-         * @throws CertificateException if one of its certificates is revoked; the message says which
+         * @param chain a presented chain that is otherwise trusted
+         * @throws CertificateException if a certificate is revoked; the message identifies it
          */
         void check(X509Certificate[] chain, X509Certificate[] authorities) throws CertificateException {
             for (X509Certificate shown : chain) {
@@ -290,11 +290,10 @@ final class CertificateTrustStore extends X509ExtendedTrustManager {
         }
 
         /**
-         * The certificates of authorities need no list, since they are trusted themselves.
+         * Requires a current CRL for each issuer. CA certificates need none, because they are trusted directly.
          *
-         * @param chain that passed {@link #check}
-         * @throws CertificateException if one of its certificates has been signed by an authority that has no list
-         *     here, or only one that should have been replaced
+         * @param chain a chain that passed {@link #check}
+         * @throws CertificateException if an issuer has no CRL, or only an outdated one
          */
         void requireCurrent(X509Certificate[] chain, X509Certificate[] authorities, Instant now)
                 throws CertificateException {
@@ -309,7 +308,7 @@ final class CertificateTrustStore extends X509ExtendedTrustManager {
             }
         }
 
-        /** Which list should have been replaced by now; null if none. */
+        /** Describes a CRL that is past its next update, or returns null if there is none. */
         @Nullable
         String overdue(Instant now) {
             for (SignedList list : lists) {
@@ -326,7 +325,7 @@ final class CertificateTrustStore extends X509ExtendedTrustManager {
             return place.toString();
         }
 
-        /** One list, which remembers by whose key it is signed. */
+        /** A CRL that caches the key that signed it. */
         private static final class SignedList {
             private final Path file;
             private final X509CRL crl;
@@ -368,7 +367,7 @@ final class CertificateTrustStore extends X509ExtendedTrustManager {
                     signer = key;
                     return true;
                 } catch (GeneralSecurityException e) {
-                    return false; // another authority of the same name
+                    return false; // A different CA with the same name.
                 }
             }
 

@@ -12,30 +12,30 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 
-/** TLS of a program that connects to servers. */
+/** Client-side TLS configuration. */
 public final class ClientTls {
     private ClientTls() {}
 
     /**
-     * Reads the files; blocks.
+     * Creates a context that presents a client certificate. Blocks while reading the files.
      *
-     * @param authorities who must have signed the certificates of servers; null for those whom Java trusts
-     * @throws IOException if a file can't be used; the message says which, and why
+     * @param authorities the CAs of the server certificates, or null for the JVM truststore
+     * @throws IOException if a file is unusable; the message names the file and the reason
      */
     public static SSLContext showing(KeyStoreSource certificate, @Nullable KeyStoreSource authorities)
             throws IOException {
         return context(new KeyManager[] {ReloadingKeyManager.of(certificate)}, trust(authorities));
     }
 
-    /** The same for a program that shows none. */
+    /** Creates a context without a client certificate. */
     public static SSLContext trusting(KeyStoreSource authorities) throws IOException {
         return context(null, trust(authorities));
     }
 
     /**
-     * For a connection of Vert.x, which checks that the certificate names the dialed host. Blocks.
+     * Returns Vert.x client options with host name verification. Blocks.
      *
-     * @param certificate to show; null for none
+     * @param certificate the client certificate, or null for none
      */
     public static NetClientOptions dialing(@Nullable KeyStoreSource certificate, @Nullable KeyStoreSource authorities)
             throws IOException {

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** TLS of one port. Any thread. */
+/** The TLS configuration of one port. Thread-safe. */
 public final class ServerTls {
     private static final Logger log = LoggerFactory.getLogger(ServerTls.class);
     private static final long LOOK_MS = TimeUnit.SECONDS.toMillis(10);
@@ -45,18 +45,17 @@ public final class ServerTls {
     private final SSLContext context;
     private final String[] suites;
     private volatile @Nullable String warned;
-    /** Why a changed file is not used; null if all are. */
+    /** The reason that a changed file was not loaded, or null. */
     private volatile @Nullable String unused;
 
     /**
-     * How a port is to speak TLS.
+     * The TLS settings of a port.
      *
-     * @param certificate that the server shows, with its key
-     * @param authorities the authorities that must have signed the certificates of clients; null if clients are not
-     *                    asked for one
-     * @param revoked how to find out whether these authorities have revoked a certificate; null if nobody looks
-     * @param clientAuth whether clients have to show one
-     * @param userName which name in a client's certificate is the name of the user
+     * @param certificate the server's certificate and key
+     * @param authorities the CAs of client certificates, or null if none is requested
+     * @param revoked the revocation check, or null for none
+     * @param clientAuth whether a client certificate is required
+     * @param userName the certificate field that holds the user name
      */
     public record Config(
             KeyStoreSource certificate,
@@ -64,7 +63,7 @@ public final class ServerTls {
             @Nullable RevocationCheck revoked,
             ClientAuth clientAuth,
             CertificateNameMapping userName) {
-        /** The common name in a client's certificate is the name of the user, and none is revoked. */
+        /** Uses the common name as the user name and does not check revocation. */
         public Config(KeyStoreSource certificate, @Nullable KeyStoreSource authorities, ClientAuth clientAuth) {
             this(certificate, authorities, null, clientAuth, CertificateNameMapping.COMMON_NAME);
         }
@@ -79,7 +78,7 @@ public final class ServerTls {
         this.trust = trust;
     }
 
-    /** Reads the files; blocks. */
+    /** Loads the files. Blocks. */
     public static ServerTls load(Config config) throws IOException {
         ReloadingKeyManager keys = ReloadingKeyManager.of(config.certificate());
         CertificateTrustStore trust =
@@ -88,7 +87,7 @@ public final class ServerTls {
         return new ServerTls(config, keys, trust, ClientTls.context(new KeyManager[] {keys}, trusted));
     }
 
-    /** Checks now and then whether the files have changed, as long as Vert.x runs. */
+    /** Polls the files for changes until Vert.x closes. */
     public void watch(Vertx vertx) {
         warn();
         Callable<Void> look = () -> {
@@ -98,7 +97,7 @@ public final class ServerTls {
         vertx.setPeriodic(LOOK_MS, timer -> vertx.executeBlocking(look, false));
     }
 
-    /** Reads those files again that have changed; blocks. */
+    /** Reloads the files that have changed. Blocks. */
     public void refresh() {
         unused = null;
         if (hasChanged(keys::refresh)) {
@@ -142,7 +141,7 @@ public final class ServerTls {
         return keys.expires();
     }
 
-    /** What a person should know of the files; null if all is well for a while. */
+    /** Returns an alert about the files, or null if no action is needed soon. */
     public @Nullable String attention() {
         String file = unused;
         if (file != null) {
@@ -162,7 +161,7 @@ public final class ServerTls {
                 : trust.overdueList(now);
     }
 
-    /** The same reason for a connection that failed, with the file that has the certificate it speaks of. */
+    /** Extends the reason for a failed connection with the file that holds the certificate in question. */
     public String explain(String why) {
         return why.contains(TlsHandshakeDiagnostics.SHOWN_TO_IT)
                 ? why + "; that certificate is in " + config.certificate().file()
@@ -176,8 +175,8 @@ public final class ServerTls {
     }
 
     /**
-     * Names in the client's certificate that may be the name of its user; empty if the client has shown none, or if it
-     * has been revoked since.
+     * Returns the candidate user names in the client's certificate. Empty if there is no certificate or it has since
+     * been revoked.
      */
     public List<String> namesOf(@Nullable SSLSession session) {
         X509Certificate shown = shown(session);
@@ -187,8 +186,8 @@ public final class ServerTls {
     }
 
     /**
-     * Why the client's certificate counts no longer; null if it does, or if there is none. A client that takes up an
-     * earlier TLS session shows no certificate again, so nobody has checked it since then.
+     * Returns why the client's certificate is no longer valid, or null if it is valid or absent. A resumed TLS session
+     * does not present the certificate again, so the handshake does not recheck it.
      */
     public @Nullable String whyRevoked(@Nullable SSLSession session) {
         try {
@@ -203,18 +202,18 @@ public final class ServerTls {
         }
     }
 
-    /** The certificate that a client has shown; null if it has shown none. */
+    /** Returns the client's certificate, or null if it presented none. */
     public static @Nullable X509Certificate shown(@Nullable SSLSession session) {
         try {
             return session == null ? null : (X509Certificate) session.getPeerCertificates()[0];
         } catch (SSLPeerUnverifiedException e) {
-            return null; // a client need not show one
+            return null; // A client certificate is optional.
         }
     }
 
     /**
-     * Those with forward secrecy: whoever gets the certificate's key some day can't read what he has recorded before.
-     * Where somebody has named others for old clients, by Java's own setting for servers, these count.
+     * Returns the cipher suites with forward secrecy, so that a leaked key cannot decrypt recorded traffic. Suites
+     * configured for old clients through Java's own server setting take precedence.
      */
     private static String[] suites(SSLContext context) {
         SSLEngine server = context.createSSLEngine();
@@ -227,7 +226,7 @@ public final class ServerTls {
                         .toArray(String[]::new);
     }
 
-    /** Does TLS for the server's side of one connection. */
+    /** Creates the server-side engine for one connection. */
     public SSLEngine engine() {
         SSLEngine engine = context.createSSLEngine();
         engine.setUseClientMode(false);
@@ -240,12 +239,12 @@ public final class ServerTls {
         return engine;
     }
 
-    /** Makes connections to such ports speak TLS. Who is dialed must have a certificate that names the dialed host. */
+    /** Enables TLS for outgoing connections to such ports, with host name verification. */
     public NetClientOptions dialing(NetClientOptions options) {
         return ClientTls.dialing(options, keys, trust);
     }
 
-    /** Makes a port speak TLS. */
+    /** Enables TLS on a listener. */
     public <T extends NetServerOptions> T on(T options) {
         options.setSsl(true).setKeyCertOptions(KeyCertOptions.wrap(keys)).setClientAuth(config.clientAuth());
         Stream.of(suites).forEach(options::addEnabledCipherSuite);
@@ -256,11 +255,11 @@ public final class ServerTls {
     }
 
     /**
-     * How a port finds out whether a certificate was revoked.
+     * The revocation settings of a port.
      *
-     * @param lists file or folder with lists of certificates that the port's authorities have revoked
-     * @param strict whether a certificate is refused too if there is no current list of its authority; otherwise an old
-     *     list counts, and without one nobody is refused
+     * @param lists a file or directory of CRLs issued by the port's CAs
+     * @param strict whether to reject a certificate whose CA has no current CRL; otherwise an outdated CRL applies, and
+     *     a missing one rejects nothing
      */
     public record RevocationCheck(Path lists, boolean strict) {
         @Override

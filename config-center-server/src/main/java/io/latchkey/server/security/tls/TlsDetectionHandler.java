@@ -11,12 +11,11 @@ import io.netty.util.ReferenceCountUtil;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Stands before everything else on a connection and looks at its first byte. Who speaks TLS to a port without it, or no
- * TLS to a port that has it, is turned away here: later handlers would put what he has sent, a password perhaps, into
- * the text of an error.
+ * The first handler of a connection, which inspects its first byte. It rejects TLS on a plaintext port and plaintext on
+ * a TLS port, because later handlers would copy the received bytes, possibly a password, into an error message.
  */
 public final class TlsDetectionHandler extends ChannelInboundHandlerAdapter {
-    /** Until the client has read why. A connection that is closed while bytes come in loses what it was told. */
+    /** The time the client has to read the error. Closing a connection with unread input discards the response. */
     private static final long FAREWELL_MS = 1_000;
 
     private static final int TLS_HANDSHAKE = 22;
@@ -25,22 +24,22 @@ public final class TlsDetectionHandler extends ChannelInboundHandlerAdapter {
     private final Stranger stranger;
     private boolean turnedAway;
 
-    /** Is told of each connection that is turned away, on its loop. */
+    /** Notified of each rejected connection, on its event loop. */
     public interface Stranger {
         /**
-         * @param text whether he seems to speak a protocol of letters, as HTTP is
-         * @return what to tell him; may be empty
+         * @param text whether the client appears to use a text protocol such as HTTP
+         * @return the response to send, possibly empty
          */
         byte[] comes(Channel from, boolean text);
     }
 
-    /** @param tls whether the port speaks TLS */
+    /** @param tls whether the port uses TLS */
     public TlsDetectionHandler(boolean tls, Stranger stranger) {
         this.tls = tls;
         this.stranger = stranger;
     }
 
-    /** On the connection's loop. */
+    /** Call on the connection's event loop. */
     public boolean hasTurnedAway() {
         return turnedAway;
     }

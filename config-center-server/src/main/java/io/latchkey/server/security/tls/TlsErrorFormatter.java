@@ -4,16 +4,19 @@ import io.latchkey.certificates.TlsHandshakeDiagnostics;
 import io.netty.handler.ssl.NotSslRecordException;
 import org.jspecify.annotations.Nullable;
 
-/** Tells why a connection by TLS has failed, and never what came over it. */
+/** Describes why a TLS connection failed, without revealing the data it carried. */
 public final class TlsErrorFormatter {
     private TlsErrorFormatter() {}
 
-    /** For a log. Netty repeats bytes that are no TLS, and these may be a request with a password. */
+    /**
+     * Returns a message for the log. Netty's own message echoes non-TLS bytes, which may be a request that contains a
+     * password.
+     */
     public static String text(Throwable failure) {
         return isNoTls(failure) ? "the peer is not using TLS" : TlsHandshakeDiagnostics.why(failure);
     }
 
-    /** The same with what to do about it, where one of these two is the reason, and no other. */
+    /** Returns the message with advice appended if the peer does not use TLS or is not trusted. */
     public static String text(Throwable failure, String ifNoTls, String ifDistrusted) {
         boolean distrusted = text(failure).matches("(?s).*Received fatal alert: (certificate_|bad_cert|unknown_ca).*");
         return text(failure) + (isNoTls(failure) ? ifNoTls : distrusted ? ifDistrusted : "");

@@ -65,15 +65,15 @@ import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves {@code apollo.meta=http://HOST:8080/apollo}. The application {@code shop} gets the namespace {@code shop} as
- * {@code application}, and {@code shop+db} as {@code db}; a file {@code rules.yaml} is a key of that name in {@code
- * shop+rules.yaml}. Where there is none, what {@code shop} has by that name counts: a file, or what lies below {@code
- * db/}. {@code db} is also a namespace that all applications share.
+ * Serves Apollo clients at {@code apollo.meta=http://HOST:8080/apollo}. The application {@code shop} gets the namespace
+ * {@code shop} as {@code application}, and {@code shop+db} as {@code db}. A file {@code rules.yaml} is a key of that
+ * name in {@code shop+rules.yaml}. If there is no such namespace, the file of that name in {@code shop} or the keys
+ * under {@code db/} are used. {@code db} is also a namespace shared by all applications.
  */
 public final class ApolloAdapter implements CompatAdapter {
     static final String PREFIX = "/apollo";
 
-    /** Less than the time after which a silent connection is closed, here and by most proxies. */
+    /** Shorter than the idle timeout of this server and of most proxies. */
     private static final long HOLD_MS = 50_000;
 
     private static final String PLACE = "/{application}/{cluster}/{name}";
@@ -84,7 +84,7 @@ public final class ApolloAdapter implements CompatAdapter {
     private final @Nullable ApolloKey key;
     private final AccessStore access = new AccessStore();
 
-    /** @param key null: once there are users, nobody can sign in as Apollo's clients do */
+    /** @param key if null, Apollo clients cannot authenticate once users exist */
     public ApolloAdapter(ConfigContentService contents, HttpLoopContext loop, @Nullable ApolloKey key) {
         this.contents = contents;
         this.loop = loop;
@@ -93,7 +93,7 @@ public final class ApolloAdapter implements CompatAdapter {
 
     @Override
     public List<Endpoint> endpoints() {
-        // the signature is checked here, by the rights of the newest tree
+        // The signature is verified here, against the latest tree.
         return List.of(
                 of("/services/config", this::servers),
                 of("/configs" + PLACE, request -> configuration(request, found -> reply(request, found))),
@@ -124,9 +124,9 @@ public final class ApolloAdapter implements CompatAdapter {
     }
 
     /**
-     * How a client reaches the servers, as {@code http://a.example:8080}: first this one, by the name that the client
-     * has used, since that works. If the other servers use the same name for it, the client reaches them by their names
-     * too, at the same port.
+     * Returns the servers' URLs, such as {@code http://a.example:8080}. This server comes first, under the name that
+     * the client used, which is known to work. If its peers know it by the same name, they are listed under their names
+     * with the same port.
      */
     private List<String> addresses(HttpServerRequest request) {
         HostAndPort called = request.authority();
@@ -149,7 +149,7 @@ public final class ApolloAdapter implements CompatAdapter {
         return hosts.stream().map(host -> scheme + host + port).toList();
     }
 
-    // ---- who asks
+    // Authentication.
 
     private ClientDescriptor asker(ApiRequest request, DataTree tree, String application) {
         AuthenticatedCaller visitor = request.visitor();
@@ -190,9 +190,9 @@ public final class ApolloAdapter implements CompatAdapter {
         return name;
     }
 
-    // ---- values
+    // Values.
 
-    /** @param form what the client gets of the values */
+    /** @param form renders the values for the client */
     private void configuration(ApiRequest request, Function<Map<String, String>, ApiResponse> form) {
         String application = application(request.part("application"));
         String cluster = request.part("cluster");
@@ -210,7 +210,7 @@ public final class ApolloAdapter implements CompatAdapter {
                         && place.extent() == Place.Extent.WHOLE
                         && !own.contains(place.namespace())) {
                     throw ProblemException.notAllowed("permission denied: these credentials cannot read '"
-                            + place.namespace() + "'"); // not the values of others in its place
+                            + place.namespace() + "'"); // Do not serve other namespaces' values instead.
                 }
             });
             return contents.compute(ApolloNameResolver.isFile(plain) ? List.of() : seen.values(), () -> {
@@ -229,7 +229,7 @@ public final class ApolloAdapter implements CompatAdapter {
         }));
     }
 
-    /** What the first has that has something, over what is for all; null if there never was such a thing. */
+    /** Returns the first namespace with content, layered over the shared one, or null if it never existed. */
     private @Nullable Map<String, String> find(Map<Place, ClientNamespaceView> seen, String name) {
         Map<String, String> own = Map.of();
         Map<String, String> shared = Map.of();
@@ -248,7 +248,7 @@ public final class ApolloAdapter implements CompatAdapter {
             return known ? Map.of() : null;
         }
         Map<String, String> merged = new HashMap<>(shared);
-        merged.putAll(own); // of a file, all of it
+        merged.putAll(own); // A file is replaced as a whole.
         return merged;
     }
 
@@ -267,7 +267,7 @@ public final class ApolloAdapter implements CompatAdapter {
                 .toList());
     }
 
-    /** Clients keep what they have at a 404: whoever deletes the last key has to be heard too. */
+    /** Clients keep their values on a 404, so deleting the last key must produce an empty result instead. */
     private static boolean had(ClientNamespaceView namespace, String name) {
         return new ConfigTree(namespace.tree())
                 .deleted(namespace.name()).stream()
@@ -291,7 +291,7 @@ public final class ApolloAdapter implements CompatAdapter {
         return new JsonObject(new TreeMap<>(found));
     }
 
-    // ---- changes
+    // Change notifications.
 
     private void notifications(ApiRequest request) {
         String application = application(request.query("appId"));
@@ -321,9 +321,9 @@ public final class ApolloAdapter implements CompatAdapter {
     }
 
     /**
-     * Of what a client knows, that which has changed since, with its last change.
+     * Returns the names that have changed since the client's versions, each with its last change.
      *
-     * @param places where each lies of which it may know something
+     * @param places the candidate namespaces of each name that the client may see
      */
     private Map<String, Long> changed(DataTree tree, Map<String, List<Place>> places, Map<String, Long> known) {
         Map<String, Long> changed = new HashMap<>();
@@ -333,7 +333,7 @@ public final class ApolloAdapter implements CompatAdapter {
                     .mapToLong(place -> contents.changedAt(tree, place.namespace()))
                     .max()
                     .orElse(0);
-            // other data may be there now than those that the client knows
+            // The data may have been replaced since the client last saw it.
             boolean anew =
                     since <= 0 ? last > 0 : last < since || (last != since && RestoreMarker.endsCopy(tree, since));
             String name = ApolloNameResolver.plain(asked);
@@ -361,13 +361,13 @@ public final class ApolloAdapter implements CompatAdapter {
         return new ApiResponse(200, Map.of(), list.toBuffer());
     }
 
-    /** What a namespace has as one text, for scripts and programs without a client. */
+    /** Renders a namespace as text, for scripts and programs without an Apollo client. */
     private static final class TextForm {
         private static final String TEXT = "text/plain;charset=UTF-8";
 
         private TextForm() {}
 
-        /** As a file of properties; that of a document has one, {@code content}. */
+        /** Renders a properties file. A document has the single property {@code content}. */
         static ApiResponse properties(Map<String, String> found) {
             Properties properties = new Properties();
             properties.putAll(found);
@@ -377,12 +377,12 @@ public final class ApolloAdapter implements CompatAdapter {
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
-            // without the time, which stands in a comment
+            // Skip the timestamp comment.
             String lines = text.toString().lines().skip(1).sorted().collect(Collectors.joining("\n", "", "\n"));
             return reply(TEXT, found.isEmpty() ? "" : lines);
         }
 
-        /** A document as it is, and anything else as properties. */
+        /** Renders a document unchanged, and anything else as properties. */
         static ApiResponse raw(String name, Map<String, String> found) {
             if (!ApolloNameResolver.isFile(name)) {
                 return properties(found);
@@ -403,18 +403,18 @@ public final class ApolloAdapter implements CompatAdapter {
     }
 
     /**
-     * What a client sends to show that it knows its secret: {@code Authorization: Apollo APP:SIGNATURE}.
+     * The proof that a client knows its secret: {@code Authorization: Apollo APP:SIGNATURE}.
      *
-     * @param signed what the signature may be of, as clients in several languages make it
+     * @param signed the candidate signed strings, which differ between client languages
      */
     private record ApolloSignature(String application, String signature, long timeMs, Set<String> signed) {
-        /** How far the clock of an application may be wrong. Who repeats a request in this time only reads. */
+        /** The tolerated clock skew. A request replayed within this window can only read. */
         private static final long CLOCK_MS = TimeUnit.MINUTES.toMillis(5);
 
         private static final Pattern FORM = Pattern.compile("(?i)Apollo ([^:]+):(\\S+)");
         private static final Pattern TIME = Pattern.compile("\\d{1,18}");
 
-        /** Null if the request has none. */
+        /** Returns null if the request is unsigned. */
         static @Nullable ApolloSignature of(HttpServerRequest request) {
             String authorization = request.getHeader("Authorization");
             String time = request.getHeader("Timestamp");
@@ -426,8 +426,8 @@ public final class ApolloAdapter implements CompatAdapter {
             String query = request.query() == null ? "" : "?" + request.query();
             Set<String> signed = new LinkedHashSet<>();
             signed.add(request.uri());
-            signed.add(decoded(path) + query); // Go
-            signed.add(withoutPrefix(path) + query); // Python
+            signed.add(decoded(path) + query); // The Go client.
+            signed.add(withoutPrefix(path) + query); // The Python client.
             signed.add(decoded(withoutPrefix(path)) + query);
             return new ApolloSignature(form.group(1), form.group(2), Long.parseLong(time), signed);
         }
@@ -444,7 +444,7 @@ public final class ApolloAdapter implements CompatAdapter {
             return path.startsWith(ApolloAdapter.PREFIX) ? path.substring(ApolloAdapter.PREFIX.length()) : path;
         }
 
-        /** Who has signed; null if no valid token of the application has this secret. */
+        /** Verifies the signature. Returns null if no valid token of the application has this secret. */
         @Nullable
         Authentication proof(AccessPolicy rights, ApolloKey key, long nowMs) {
             if (Math.abs(nowMs - timeMs) > CLOCK_MS) {

@@ -16,9 +16,9 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** What the names in a request mean here. */
+/** Maps the names in an Apollo request to namespaces and keys. */
 final class ApolloNameResolver {
-    /** The namespace of Apollo that stands for all that an application has. */
+    /** The Apollo namespace that stands for all of an application's configuration. */
     static final String ALL = "application";
 
     private static final String DEFAULT_CLUSTER = "default";
@@ -29,9 +29,9 @@ final class ApolloNameResolver {
     private ApolloNameResolver() {}
 
     /**
-     * Our namespaces of an application, of which the first counts that has what is asked for.
+     * Returns an application's namespaces, in order of precedence.
      *
-     * @param clusters that the client names; null for none
+     * @param clusters the clusters that the client specifies, which may be null
      */
     static List<String> namespaces(String application, @Nullable String... clusters) {
         Set<String> all = new LinkedHashSet<>();
@@ -44,7 +44,7 @@ final class ApolloNameResolver {
         return List.copyOf(all);
     }
 
-    /** Without the ending that clients may add to the name of a namespace with properties. */
+    /** Strips the extension that clients may append to the name of a properties namespace. */
     static String plain(String name) {
         String plain = name.toLowerCase(Locale.ROOT).endsWith(PROPERTIES)
                 ? name.substring(0, name.length() - PROPERTIES.length())
@@ -52,7 +52,7 @@ final class ApolloNameResolver {
         return plain.equalsIgnoreCase(ALL) ? ALL : plain;
     }
 
-    /** As it is written here: the case of letters does not count to Apollo. */
+    /** Returns the name as it is spelled here, because Apollo names are case-insensitive. */
     static String spelled(String name, Collection<String> keys) {
         String other = null;
         for (String key : keys) {
@@ -65,12 +65,12 @@ final class ApolloNameResolver {
         return other == null ? name : other;
     }
 
-    /** Whether that is one file, whose text the client reads by itself. */
+    /** Returns whether the name denotes a single file that the client parses itself. */
     static boolean isFile(String name) {
         return FILE.matcher(name).matches();
     }
 
-    /** Whether a key of an application's namespace is in what is asked for by this name. */
+    /** Returns whether the requested name covers a key of the application's namespace. */
     static boolean has(String name, String key) {
         return key.regionMatches(true, 0, name, 0, name.length())
                 && (key.length() == name.length()
@@ -78,7 +78,7 @@ final class ApolloNameResolver {
                         || key.substring(name.length()).equals(PROPERTIES));
     }
 
-    /** What a client knows, from the parameter {@code notifications}: names, and the last change of each. */
+    /** Parses the {@code notifications} parameter into names and the last change that the client knows for each. */
     static Map<String, Long> known(@Nullable String notifications) {
         Map<String, Long> known = new LinkedHashMap<>();
         try {
@@ -97,29 +97,29 @@ final class ApolloNameResolver {
     }
 
     /**
-     * A namespace of ours that may have what an application asks for.
+     * A namespace that may hold what an application requests.
      *
-     * @param namespace which need not exist
+     * @param namespace the namespace, which need not exist
      */
     record Place(String namespace, Extent extent) {
-        /** What divides an application from a namespace in Apollo's own names; neither can have it. */
+        /** Separates application and namespace in Apollo's own names, neither of which can contain it. */
         private static final String DIVIDER = "+";
 
-        /** Which of its keys count. */
+        /** The keys of the namespace that apply. */
         enum Extent {
-            /** All of them. */
+            /** All keys. */
             WHOLE,
-            /** The file of that name, or what lies in the folder. */
+            /** The file with the requested name, or the contents of that folder. */
             PART,
-            /** All of them, for all applications. */
+            /** All keys, shared by all applications. */
             SHARED
         }
 
         /**
-         * The first that has something counts, over the one that is shared.
+         * Returns the candidate namespaces. The first with content wins, layered over the shared one.
          *
-         * @param own  namespaces of the application
-         * @param name what it asks for
+         * @param own the application's namespaces
+         * @param name the requested name
          */
         static List<Place> of(ConfigTree center, List<String> own, String name) {
             List<Place> places = new ArrayList<>();
@@ -140,9 +140,9 @@ final class ApolloNameResolver {
         }
 
         /**
-         * Namespaces as they are written here.
+         * Returns the namespace names as they are spelled here.
          *
-         * @param length of their ends, in which the case of letters does not count
+         * @param length the length of the suffix that is matched case-insensitively
          */
         private static List<String> spelled(ConfigTree center, List<String> wanted, int length) {
             if (wanted.stream().allMatch(center::hasNamespace)) {

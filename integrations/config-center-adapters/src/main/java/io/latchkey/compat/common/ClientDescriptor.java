@@ -10,11 +10,11 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who asks for configuration.
+ * A client that requests configuration. Its application, address and labels together identify it.
  *
- * @param application as the client calls itself
- * @param address     where it runs
- * @param labels      what else it says of itself, for gray releases; all three together tell it from others
+ * @param application the application name that it reports
+ * @param address its address
+ * @param labels additional labels, used for gray releases
  */
 public record ClientDescriptor(
         AuthenticatedCaller visitor, String application, String address, Map<String, String> labels) {
@@ -22,7 +22,7 @@ public record ClientDescriptor(
         labels = Map.copyOf(labels);
     }
 
-    /** From {@code zone=a, rack=2}; what has no {@code =} says nothing. */
+    /** Parses {@code zone=a, rack=2}, ignoring entries without {@code =}. */
     public static Map<String, String> labels(@Nullable String header) {
         Map<String, String> labels = new LinkedHashMap<>();
         for (String each : header == null ? new String[0] : header.split(",", -1)) {
@@ -36,7 +36,7 @@ public record ClientDescriptor(
         return labels;
     }
 
-    /** The same client, as one that follows a namespace. */
+    /** Returns this client as a subscriber of the namespace. */
     public ConfigSubscriber following(String namespace) {
         String who = application + "\n" + address + "\n" + new TreeMap<>(labels);
         UUID id = UUID.nameUUIDFromBytes(who.getBytes(StandardCharsets.UTF_8));

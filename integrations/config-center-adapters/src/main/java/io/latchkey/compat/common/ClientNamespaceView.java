@@ -14,23 +14,23 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A namespace as one client has it. Any thread.
+ * One client's view of a namespace. Thread-safe.
  *
- * @param gray what gray releases give to the client, or take away from it
+ * @param gray the values that gray releases set or remove for the client
  */
 public record ClientNamespaceView(
         DataTree tree, String name, ZNode node, AuthenticatedCaller visitor, Map<String, KeyChange> gray) {
-    /** Whether the client may know that there is something in it. */
+    /** Returns whether the client may know that the namespace has content. */
     public boolean isVisible() {
         return visitor.seesSomeOf(Resource.namespace(name));
     }
 
-    /** Whether it is what all others have who may read all of it. */
+    /** Returns whether this equals the view of any client that may read the whole namespace. */
     boolean isWhole() {
         return gray.isEmpty() && visitor.may(Action.READ, Resource.namespace(name));
     }
 
-    /** The keys that the client may read. */
+    /** Returns the keys that the client may read. */
     public SortedMap<String, byte[]> values() {
         SortedMap<String, byte[]> values = new TreeMap<>();
         collect("", node, values);
@@ -48,7 +48,7 @@ public record ClientNamespaceView(
         return values;
     }
 
-    /** One key; null if the client has nothing there. */
+    /** Returns a key's value, or null if the client has none. */
     public byte @Nullable [] value(String key) {
         KeyChange change = gray.get(key);
         ZNode own = tree.node(new ConfigKey(name, key).path());
@@ -56,7 +56,7 @@ public record ClientNamespaceView(
         return visitor.may(Action.READ, Resource.key(name, key)) ? value : null;
     }
 
-    /** The text of one key; null if the client has none there. */
+    /** Returns a key's value as text, or null if the client has none. */
     public @Nullable String text(String key) {
         byte[] value = value(key);
         return value == null ? null : SyntaxValidator.text(value);

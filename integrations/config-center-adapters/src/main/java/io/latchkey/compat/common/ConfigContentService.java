@@ -48,12 +48,15 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The configuration as the rooms have it: content by namespace, and word of changes. Loop only. */
+/**
+ * The adapters' access to the configuration: content by namespace, and change notifications. Confined to the event
+ * loop.
+ */
 public final class ConfigContentService {
-    /** If there were more, nobody looks at each. */
+    /** Beyond this many changes, they are not examined individually. */
     private static final int CHANGES_MAX = 1_000;
 
-    /** Answers that are remembered; clients choose what they ask for. */
+    /** Bounds the cached results, because clients choose what they request. */
     private static final int KNOWN_MAX = 1_000;
 
     private static final long TIDY_MS = TimeUnit.SECONDS.toMillis(15);
@@ -67,7 +70,7 @@ public final class ConfigContentService {
     private final KeyChangeIndex changes = new KeyChangeIndex();
     private final GrayReleaseStore grayReleases = new GrayReleaseStore();
     private final KeyUnfolding reader = new KeyUnfolding();
-    /** Of whole namespaces, as those have them who may read all and get no gray release. */
+    /** The documents of whole namespaces, for clients that may read everything and have no gray release. */
     private final Cache<ZNode, List<PropertyDocument>> whole = Caffeine.newBuilder()
             .weakKeys()
             .softValues()
@@ -80,10 +83,10 @@ public final class ConfigContentService {
             .executor(Runnable::run)
             .build();
 
-    /** When namespaces have changed last, as long as nothing below this node does. */
+    /** The last change of each namespace, cached until something under this znode changes. */
     private final Map<String, Long> changed = new HashMap<>();
 
-    /** Which keys have changed since; most clients know the same, and ask at once. */
+    /** The keys changed since a zxid. Most clients have the same zxid and poll at the same time. */
     private final Map<Since, Optional<List<String>>> changedKeys = new HashMap<>();
 
     private @Nullable ZNode changedUnder;
@@ -91,7 +94,7 @@ public final class ConfigContentService {
 
     private record Since(String namespace, long zxid) {}
 
-    /** @param polling shared by all loops */
+    /** @param polling shared by all event loops */
     public ConfigContentService(Vertx vertx, HttpLoopContext loop, PollingClients polling) {
         this.vertx = vertx;
         this.loop = loop;
@@ -102,15 +105,15 @@ public final class ConfigContentService {
     }
 
     /**
-     * Answers all who wait for changes, since the server stops: a client that is cut off may take that for the end of
-     * its configuration.
+     * Completes all long polls at shutdown, because a client whose connection drops may treat its configuration as
+     * deleted.
      */
     public void close() {
         closed = true;
         waits.close();
     }
 
-    /** With everything that was committed anywhere until now, so that nobody stays on an old value. */
+    /** Returns a tree with everything committed so far, so that no client stays on an old value. */
     public Future<DataTree> newest() {
         return loop.awaited(() -> loop.view().state().serving())
                 .compose(serving -> loop.timed(loop.view().sync()))
@@ -119,8 +122,8 @@ public final class ConfigContentService {
     }
 
     /**
-     * As this server has it, without asking the others: for a client that has had {@link #newest} from here, and is
-     * told of all that comes after.
+     * Returns the local tree without a sync, for a client that has already received {@link #newest} from this server
+     * and is notified of all later changes.
      */
     public Future<DataTree> present() {
         return loop.view().state().serving()
@@ -129,8 +132,8 @@ public final class ConfigContentService {
     }
 
     /**
-     * The same for a client that must not get an error. While there is no leader, it gets what this server has, if that
-     * is no older than what the client has.
+     * Like {@link #newest}, for a client that must not get an error. Without a leader, it returns the local tree if
+     * that is at least as new as the client's data.
      *
      * @param known the last change that the client knows
      */
@@ -141,9 +144,9 @@ public final class ConfigContentService {
     }
 
     /**
-     * The tree as soon as a change has made {@code over} true, or when the time is over.
+     * Returns the tree once a change makes {@code over} true or the timeout elapses.
      *
-     * @param names of namespaces; those that begin so and go on with {@code -} count too
+     * @param names namespace names, each also matching names that continue with {@code -}
      */
     public Future<DataTree> until(ApiRequest request, Set<String> names, Predicate<DataTree> over, long waitMs) {
         if (waitMs > 0) {
@@ -153,9 +156,9 @@ public final class ConfigContentService {
     }
 
     /**
-     * The same for a client whom no answer waits for, without an end to the time.
+     * Waits without a timeout, for a client that has no pending response.
      *
-     * @param end gets what ends the wait when the client has gone
+     * @param end receives the action that ends the wait on a disconnect
      */
     public Future<DataTree> until(Consumer<Runnable> end, Set<String> names, Predicate<DataTree> over) {
         return shown(waits.until(end, names, over, LongPollRegistry.FOREVER));
@@ -169,7 +172,7 @@ public final class ConfigContentService {
         });
     }
 
-    /** Works something out elsewhere, as it may take long; unless the server stops, and the answer must leave now. */
+    /** Runs slow work on a worker thread, unless the server is stopping and must respond immediately. */
     public <T> Future<T> compute(Callable<T> work) {
         if (!closed) {
             return vertx.executeBlocking(work, false);
@@ -186,25 +189,27 @@ public final class ConfigContentService {
         return closed ? compute(work) : rendering.render(namespaces, work);
     }
 
-    /** The maximum total length of the values in one page of a list. */
+    /** Returns the maximum total length of the values in one page of a list. */
     public long pageBytesMax() {
         return loop.config().limits().answerBytesMax();
     }
 
-    /** The last transaction that has changed a namespace, also for some clients only; 0 if there is none. */
+    /**
+     * Returns the last transaction that changed a namespace, including for only some clients, or 0 if there is none.
+     */
     public long changedAt(DataTree tree, String namespace) {
         return known(tree, namespace, () -> {
             ReleaseStore releases = ReleaseStore.of(tree, namespace);
             Release newest = releases.get(releases.newest());
             ZNode node = new ConfigTree(tree).namespaceNode(namespace);
-            long begun = node == null ? 0 : Math.max(1, node.czxid()); // what was imported has no release yet
+            long begun = node == null ? 0 : Math.max(1, node.czxid()); // Imported data has no release yet.
             return Math.max(newest == null ? begun : newest.zxid(), GrayReleaseStore.changedAt(tree, namespace));
         });
     }
 
     /**
-     * Whether something was published or taken back after a transaction that concerns one of these keys, or any key of
-     * a gray release. In doubt it is so.
+     * Returns whether a publication or rollback after the transaction affected one of these keys or any gray release.
+     * Returns true if in doubt.
      */
     public boolean hasChanged(DataTree tree, String namespace, long since, Predicate<String> concerned) {
         return changedAt(tree, namespace) > since
@@ -214,12 +219,11 @@ public final class ConfigContentService {
     }
 
     /**
-     * The keys that were changed after a transaction. Empty if that can't be told, or if a gray release has changed
-     * something.
+     * Returns the keys changed after a transaction. Empty if they cannot be determined or a gray release has changed.
      */
     public Optional<List<String>> changedKeys(DataTree tree, String namespace, long since) {
         return changedAt(tree, namespace) < since
-                ? Optional.empty() // it was deleted
+                ? Optional.empty() // The namespace was deleted.
                 : changedKeys.computeIfAbsent(new Since(namespace, since), unknown -> changedKeys(tree, unknown));
     }
 
@@ -231,7 +235,7 @@ public final class ConfigContentService {
                                 all.stream().map(change -> change.key().key()).toList());
     }
 
-    /** The same of an application: of the namespace with its name, and of those that go on with {@code -}. */
+    /** Returns the last change to an application's namespace, or to any whose name continues with {@code -}. */
     public long changedAtAny(DataTree tree, String application) {
         return known(tree, application + "/", () -> {
             long last = changedAt(tree, application);
@@ -247,7 +251,7 @@ public final class ConfigContentService {
         });
     }
 
-    @SuppressWarnings("ReferenceEquality") // a node below which nothing has changed is the same object
+    @SuppressWarnings("ReferenceEquality") // An unchanged subtree is the same object.
     private long known(DataTree tree, String name, LongSupplier look) {
         ZNode now = tree.node("/latchkey");
         if (now != changedUnder || changed.size() >= KNOWN_MAX || changedKeys.size() >= KNOWN_MAX) {
@@ -264,9 +268,9 @@ public final class ConfigContentService {
     }
 
     /**
-     * Somebody who has waited, with the rights that he has now.
+     * Returns a client that has been waiting, with its current permissions.
      *
-     * @throws ProblemException if his sign-in has ended meanwhile
+     * @throws ProblemException if its credentials are no longer valid
      */
     public ClientDescriptor renewed(ClientDescriptor asker, DataTree tree) {
         AuthenticatedCaller before = asker.visitor();
@@ -278,7 +282,7 @@ public final class ConfigContentService {
         return new ClientDescriptor(now, asker.application(), asker.address(), asker.labels());
     }
 
-    /** A namespace for one client, with the values that gray releases give to it; null if there is no such one. */
+    /** Returns one client's view of a namespace, including its gray values, or null if the namespace does not exist. */
     public @Nullable ClientNamespaceView namespace(DataTree tree, String name, ClientDescriptor asker) {
         ZNode node = new ConfigTree(tree).namespaceNode(name);
         if (node == null) {
@@ -290,7 +294,9 @@ public final class ConfigContentService {
         return seen;
     }
 
-    /** Its properties: the files by name, then the keys that are none; each wins over those before it. Any thread. */
+    /**
+     * Returns a namespace's properties in increasing precedence: the files by name, then the plain keys. Thread-safe.
+     */
     public List<PropertyDocument> documents(ClientNamespaceView namespace) {
         return namespace.isWhole() ? whole.get(namespace.node(), unread -> read(namespace)) : read(namespace);
     }
@@ -299,7 +305,7 @@ public final class ConfigContentService {
         return reader.read(new ConfigTree(namespace.tree()), namespace.name(), namespace.values());
     }
 
-    /** Its properties that lie below a folder, named as from there. Any thread. */
+    /** Returns the properties under a folder, with names relative to it. Thread-safe. */
     public Map<String, String> below(ClientNamespaceView namespace, String folder) {
         String prefix = folder + "/";
         SortedMap<String, byte[]> values = namespace.values();
@@ -315,8 +321,8 @@ public final class ConfigContentService {
     }
 
     /**
-     * Of a value as clients have it, who read it as a text in UTF-8. In lower-case hexadecimal digits; worked out once
-     * for each value of a tree.
+     * Returns the lowercase hexadecimal MD5 of a value as clients see it, decoded as UTF-8 text. Computed once per
+     * value in a tree.
      */
     public String md5(byte[] value) {
         return md5s.get(value, unknown -> {
@@ -330,23 +336,24 @@ public final class ConfigContentService {
     }
 
     /**
-     * Makes properties of keys. The key {@code pool/max} is the property {@code pool.max}. A key whose name ends like a
-     * file's, as in {@code pool/sizes.yaml}, is a file: its properties lie below {@code pool}. Any thread.
+     * Converts keys to properties. The key {@code pool/max} is the property {@code pool.max}. A key with a file
+     * extension, such as {@code pool/sizes.yaml}, is parsed as a file whose properties are under {@code pool}.
+     * Thread-safe.
      */
     private static final class KeyUnfolding {
         private static final Logger log = LoggerFactory.getLogger(KeyUnfolding.class);
         private static final Pattern ONE_LINE = Pattern.compile("([^\\r\\n]*)[\\r\\n]+");
-        /** How many earlier versions of a malformed file are looked at. */
+        /** The number of earlier versions to try for a malformed file. */
         private static final int BACK_MAX = 20;
 
-        /** Files that have been read, by the object that holds their value: those of a tree never change. */
+        /** Parsed files by the identity of their value, which is immutable. */
         private final Cache<byte[], List<PropertyDocument>> files = Caffeine.newBuilder()
                 .weakKeys()
                 .softValues()
                 .executor(Runnable::run)
                 .build();
 
-        /** The files by name, then the keys that are none; each wins over those before it. */
+        /** Returns the documents in increasing precedence: the files by name, then the plain keys. */
         List<PropertyDocument> read(ConfigTree center, String namespace, SortedMap<String, byte[]> values) {
             List<PropertyDocument> documents = new ArrayList<>();
             Map<String, String> plain = new HashMap<>();
@@ -365,15 +372,15 @@ public final class ConfigContentService {
         }
 
         /**
-         * Without the line end that {@code echo 5s | latchkey put} leaves, and by which {@code 5s} is no time any more.
-         * Texts of several lines keep theirs.
+         * Strips the line break that {@code echo 5s | latchkey put} leaves, which would make {@code 5s} an invalid
+         * duration. Multi-line text is unchanged.
          */
         private static String inOneLine(String text) {
             Matcher line = ONE_LINE.matcher(text);
             return line.matches() ? line.group(1) : text;
         }
 
-        /** What a malformed file was when it last had no fault; nothing if it never was any good. */
+        /** Parses a file. A malformed file yields its last valid version, or nothing if there was none. */
         private static List<PropertyDocument> file(ConfigTree center, ConfigKey key, byte[] value) {
             try {
                 return PropertyFileParser.read(key.key(), value);

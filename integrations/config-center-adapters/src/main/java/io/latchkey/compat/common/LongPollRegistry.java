@@ -22,7 +22,9 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/** Requests that are answered when a namespace has changed. Each costs some memory, and no thread. Loop only. */
+/**
+ * Long polls that complete when a namespace changes. Each costs some memory but no thread. Confined to the event loop.
+ */
 final class LongPollRegistry implements LoopObserver {
     static final long FOREVER = Long.MAX_VALUE;
 
@@ -31,11 +33,11 @@ final class LongPollRegistry implements LoopObserver {
     private final Vertx vertx;
     private final LocalTreeView view;
     private final HttpReadTracker reads;
-    /** By the names that they wait for. */
+    /** Keyed by the names that they wait for. */
     private final Map<String, Set<Wait>> waits = new HashMap<>();
 
     private final Set<String> touched = new HashSet<>();
-    /** Transactions were missed, so anything may have changed. */
+    /** Set if transactions were missed, so that anything may have changed. */
     private boolean lost;
 
     private boolean closed;
@@ -48,11 +50,10 @@ final class LongPollRegistry implements LoopObserver {
     }
 
     /**
-     * Completes when a change has made {@code over} true, when the time is over, when the client has gone, or when the
-     * server stops.
+     * Completes when a change makes {@code over} true, the timeout elapses, the client disconnects or the server stops.
      *
-     * @param end   gets what ends this when the client has gone; not called if this is over at once
-     * @param names of namespaces; those that begin so and go on with {@code -} count too
+     * @param end receives the action to run on a disconnect; not called if the wait completes immediately
+     * @param names namespace names, each also matching names that continue with {@code -}
      */
     Future<Void> until(Consumer<Runnable> end, Set<String> names, Predicate<DataTree> over, long waitMs) {
         view.catchUp();
@@ -70,13 +71,13 @@ final class LongPollRegistry implements LoopObserver {
         return wait.promise.future();
     }
 
-    /** Answers all at once. */
+    /** Completes all waits immediately. */
     void close() {
         closed = true;
         all().forEach(Wait::end);
     }
 
-    /** How many wait. */
+    /** Returns the number of waits. */
     int count() {
         return all().size();
     }
@@ -118,7 +119,7 @@ final class LongPollRegistry implements LoopObserver {
         look(new ArrayDeque<>(concerned));
     }
 
-    /** Some in each turn of the loop, so that others are served between them, like the one who has made the change. */
+    /** Checks a few waits per event loop task, so that other clients, including the writer, are served in between. */
     private void look(Queue<Wait> concerned) {
         for (int i = 0; i < IN_ONE_TURN && !concerned.isEmpty(); i++) {
             Wait wait = concerned.remove();

@@ -10,12 +10,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
-/**
- * Clients that follow by asking again and again. As long as they do, they are among those of whom {@code delivery}
- * tells. Any thread.
- */
+/** Tracks polling clients, so that {@code delivery} lists them for as long as they keep polling. Thread-safe. */
 public final class PollingClients {
-    /** Longer than a client waits between two requests, also after a failed one. */
+    /** Longer than a client's polling interval, even after a failed request. */
     private static final long SILENT_NANOS_MAX = TimeUnit.SECONDS.toNanos(150);
 
     private final DeliveryTable deliveries;
@@ -33,7 +30,7 @@ public final class PollingClients {
 
     /**
      * @param account is charged for each client; one that does not fit is served, but missing from the delivery report
-     * @param nanoClock as {@link System#nanoTime}
+     * @param nanoClock a clock like {@link System#nanoTime}
      */
     public PollingClients(DeliveryTable deliveries, MemoryAccount account, LongSupplier nanoClock) {
         this.account = account;
@@ -41,7 +38,7 @@ public final class PollingClients {
         this.nanoClock = nanoClock;
     }
 
-    /** It follows a namespace, and has everything up to that zxid. */
+    /** Records that the client polls a namespace and is current up to this zxid. */
     public void holds(ConfigSubscriber who, long zxid) {
         Id asking = new Id(who.client(), who.namespace());
         if (who.problem() != null) {
@@ -54,7 +51,7 @@ public final class PollingClients {
                 before.charge().release();
             }
             SubscriptionCharge charge = new SubscriptionCharge(account, who);
-            // these records are optional, so they leave half of the account to watches
+            // These records are optional, so they leave half of the account to watches.
             if (!account.hasRoom(account.limit() / 2) || !charge.tryCharge(List.of())) {
                 return null;
             }
@@ -66,12 +63,12 @@ public final class PollingClients {
         }
     }
 
-    /** It is still there, and says nothing of what it has. */
+    /** Records activity without changing the client's delivery state. */
     public void hears(ConfigSubscriber who) {
         heard.computeIfPresent(new Id(who.client(), who.namespace()), (id, before) -> before.at(nanoClock.getAsLong()));
     }
 
-    /** It is still there, and has what it had: up to that zxid, if nobody knows of it any more. */
+    /** Records activity from a client whose state is unchanged. The zxid is used if the client is no longer tracked. */
     public void stays(ConfigSubscriber who, long zxid) {
         Id asking = new Id(who.client(), who.namespace());
         if (heard.computeIfPresent(asking, (id, before) -> before.at(nanoClock.getAsLong())) == null) {
@@ -79,7 +76,7 @@ public final class PollingClients {
         }
     }
 
-    /** It says that it follows no more. One that shares its name is heard again soon. */
+    /** Records that the client has unsubscribed. Another client with the same name reappears with its next poll. */
     public void gone(ConfigSubscriber who) {
         Heard last = heard.remove(new Id(who.client(), who.namespace()));
         if (last != null) {
@@ -88,7 +85,7 @@ public final class PollingClients {
         }
     }
 
-    /** Those that have not asked for long are lost. To be called now and then. */
+    /** Marks clients that have not polled for a long time as lost. Call periodically. */
     void tidy() {
         long now = nanoClock.getAsLong();
         heard.forEach((id, last) -> {

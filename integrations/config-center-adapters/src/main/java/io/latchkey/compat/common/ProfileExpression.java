@@ -5,9 +5,9 @@ import java.util.Collection;
 import java.util.StringTokenizer;
 import org.jspecify.annotations.Nullable;
 
-/** Which profiles a document is for, as in {@code prod & !eu}, by Spring's rules. */
+/** Evaluates a Spring profile expression such as {@code prod & !eu}. */
 final class ProfileExpression {
-    /** Each character may open a level. */
+    /** Bounds the nesting depth, because each character may open a level. */
     private static final int LENGTH_MAX = 1_000;
 
     private final String expression;
@@ -22,7 +22,7 @@ final class ProfileExpression {
         advance();
     }
 
-    /** @throws MalformedFile if it is no expression */
+    /** @throws MalformedFile if the expression is malformed */
     static boolean matches(String expression, Collection<String> active) throws MalformedFile {
         if (expression.length() > LENGTH_MAX) {
             throw new MalformedFile("a profile expression must not exceed " + LENGTH_MAX + " characters");
@@ -43,7 +43,7 @@ final class ProfileExpression {
         next = token.isEmpty() ? null : token;
     }
 
-    /** Some with {@code &} between them, or some with {@code |}; both only with parentheses. */
+    /** Parses operands joined by {@code &} or by {@code |}. Mixing the two requires parentheses. */
     private boolean several() throws MalformedFile {
         boolean matches = one();
         boolean and = "&".equals(next);

@@ -13,13 +13,12 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Properties that count together: a file or, where it is divided by {@code ---}, a part of one; or all keys that are no
- * files.
+ * Properties that are activated together: a file, one {@code ---} section of a file, or all plain keys.
  *
- * @param name       the key of the file, with the number of the part; empty for the keys that are no files
- * @param onProfiles expressions like {@code prod & !eu}, of which one has to match; empty for all applications
- * @param profile    for which the file is by its name; null for none
- * @param onPlatform where the application has to run; null for anywhere
+ * @param name the file's key with the section number, or empty for the plain keys
+ * @param onProfiles expressions such as {@code prod & !eu}, one of which must match; empty for all applications
+ * @param profile the profile in the file's name, or null
+ * @param onPlatform the required cloud platform, or null for any
  */
 public record PropertyDocument(
         String name,
@@ -27,17 +26,17 @@ public record PropertyDocument(
         @Nullable String profile,
         List<String> onProfiles,
         @Nullable String onPlatform) {
-    /** With these, Spring Boot decides in which applications a source counts. */
+    /** The properties with which Spring Boot decides whether a source is active. */
     private static final String ACTIVATE = "spring.config.activate.";
 
     private static final Pattern PLACE = Pattern.compile("\\[\\d+]");
 
-    /** Whether it counts in all applications. */
+    /** Returns whether the document is active in all applications. */
     public boolean isForAll() {
         return onProfiles.isEmpty() && onPlatform == null;
     }
 
-    /** Whether it counts with these profiles, as far as that is known here: not where the application runs. */
+    /** Returns whether the document is active with these profiles. The platform is unknown here and is not checked. */
     public boolean isFor(Collection<String> profiles) {
         return onProfiles.isEmpty()
                 || onProfiles.stream().anyMatch(expression -> {
@@ -49,17 +48,17 @@ public record PropertyDocument(
                 });
     }
 
-    /** One that has nothing for a profile. */
+    /** Returns an empty document for a profile. */
     public static PropertyDocument forProfile(String profile) {
         return new PropertyDocument("", Map.of(), profile, List.of(profile), null);
     }
 
-    /** What all documents have in common that count in the same applications. */
+    /** Returns only the activation conditions, which are equal for documents that are active together. */
     public PropertyDocument withoutProperties() {
         return new PropertyDocument("", Map.of(), profile, onProfiles, onPlatform);
     }
 
-    /** The properties by which Spring Boot knows whether others beside them count. */
+    /** Returns the activation properties for Spring Boot. */
     public Map<String, String> activation() {
         Map<String, String> all = new LinkedHashMap<>();
         if (!onProfiles.isEmpty()) {
@@ -71,12 +70,12 @@ public record PropertyDocument(
         return all;
     }
 
-    /** The same, for people. */
+    /** Describes the activation conditions. */
     public String conditions() {
         return String.join(",", activation().values());
     }
 
-    /** Several as one: each wins over those before it; of lists, the last is there whole. */
+    /** Merges documents in increasing precedence. A list is replaced as a whole. */
     public static Map<String, String> merged(List<PropertyDocument> documents) {
         Map<String, String> merged = new HashMap<>();
         for (PropertyDocument document : documents) {
@@ -88,14 +87,14 @@ public record PropertyDocument(
         return merged;
     }
 
-    /** Those that are given anew, so that a shorter list does not end in elements of the longer one before. */
+    /** Removes the lists that are redefined, so that a shorter list does not keep elements of a longer one. */
     private static void dropLists(Map<String, String> merged, Set<String> anew) {
         Set<String> names = new HashSet<>();
         anew.forEach(name -> names.add(list(name)));
         merged.keySet().removeIf(name -> names.contains(list(name)));
     }
 
-    /** In {@code routes[/api]} the brackets hold a name, and not a place in a list. */
+    /** In {@code routes[/api]}, the brackets hold a map key rather than a list index. */
     public static String list(String name) {
         Matcher place = PLACE.matcher(name);
         return place.find() ? name.substring(0, place.start()) : name;

@@ -28,10 +28,10 @@ import org.snakeyaml.engine.v2.nodes.Tag;
 import org.snakeyaml.engine.v2.resolver.ScalarResolver;
 import org.snakeyaml.engine.v2.schema.Schema;
 
-/** Reads a key that is a file into documents, by the rules of the Spring Boot starter. */
+/** Parses a file-valued key into documents, with the same rules as the Spring Boot starter. */
 final class PropertyFileParser {
     private static final Pattern DIVIDER = Pattern.compile("[#!]---[ \\t]*");
-    /** What files are called that others with {@code -PROFILE} behind the name add to. */
+    /** The base name of the files that {@code -PROFILE} variants extend. */
     private static final String MAIN = "application-";
 
     private static final String ACTIVATE = "spring.config.activate.";
@@ -152,13 +152,13 @@ final class PropertyFileParser {
             }
         }
         for (String expression : onProfiles) {
-            ProfileExpression.matches(expression, List.of()); // so that a wrong one is told now
+            ProfileExpression.matches(expression, List.of()); // Report an invalid expression now.
         }
         String name = key + (number == 1 ? "" : " #" + number);
         return new PropertyDocument(name, properties, profile, List.copyOf(onProfiles), onPlatform);
     }
 
-    /** Whether a property only says something within a file: in which applications it counts. */
+    /** Returns whether the property is meaningful only within a file, because it controls activation. */
     static boolean belongsInFile(String property) {
         String name = plain(property);
         return name.startsWith(ACTIVATE) || isOldProfiles(name);
@@ -168,24 +168,24 @@ final class PropertyFileParser {
         return name.equals(PROFILES) || name.startsWith(PROFILES + "[");
     }
 
-    /** All ways to write a name are the same to Spring Boot. */
+    /** Normalizes a name, because Spring Boot treats all spellings as equal. */
     private static String plain(String property) {
         return property.replace("-", "").replace("_", "").toLowerCase(Locale.ROOT);
     }
 
-    /** The profile in a name like {@code application-prod.yaml}; null if there is none. */
+    /** Returns the profile in a name such as {@code application-prod.yaml}, or null. */
     private static @Nullable String profile(String key) {
         String file = key.substring(key.lastIndexOf('/') + 1, key.lastIndexOf('.'));
         return file.startsWith(MAIN) && file.length() > MAIN.length() ? file.substring(MAIN.length()) : null;
     }
 
-    /** The properties of one document of YAML, named as Spring Boot names them: {@code pool.sizes[0]}. */
+    /** The properties of a YAML document, named as in Spring Boot, such as {@code pool.sizes[0]}. */
     private static final class YamlProperties {
-        /** What aliases may make of a document. */
+        /** The maximum size of a document after alias expansion. */
         private static final int PLACES_MAX = 100_000;
 
         private static final int DEPTH_MAX = 250;
-        /** What a document is called that is no mapping. */
+        /** The property name of a document that is not a mapping. */
         private static final String DOCUMENT = "document";
 
         private final Map<String, String> properties = new LinkedHashMap<>();
@@ -193,11 +193,11 @@ final class PropertyFileParser {
 
         private YamlProperties() {}
 
-        /** Those of each document, in their order. */
+        /** Returns the properties of each document, in order. */
         static List<Map<String, String>> read(String text) throws MalformedFile {
             LoadSettings settings = LoadSettings.builder()
                     .setCodePointLimit(Integer.MAX_VALUE)
-                    .setMaxAliasesForCollections(Integer.MAX_VALUE) // what they make is counted here
+                    .setMaxAliasesForCollections(Integer.MAX_VALUE) // Alias expansion is limited here instead.
                     .setSchema(new YamlScalars())
                     .build();
             List<Map<String, String>> documents = new ArrayList<>();
@@ -242,7 +242,7 @@ final class PropertyFileParser {
             return path.isEmpty() || name.startsWith("[") ? path + name : path + "." + name;
         }
 
-        /** With those that {@code <<} names; the names that are there already win. */
+        /** Returns the entries including those merged with {@code <<}. Existing keys take precedence. */
         private Map<String, Node> entries(MappingNode mapping, int depth) throws MalformedFile {
             Map<String, Node> entries = new LinkedHashMap<>();
             List<Node> merged = new ArrayList<>();
@@ -280,8 +280,8 @@ final class PropertyFileParser {
         }
 
         /**
-         * What plain words of YAML are to Spring Boot, which reads them by YAML 1.1: {@code on} is true, {@code 010} is
-         * 8, {@code 1.10} is 1.1, and dates are texts.
+         * Resolves plain YAML scalars as Spring Boot does, following YAML 1.1: {@code on} is true, {@code 010} is 8,
+         * {@code 1.10} is 1.1, and dates are strings.
          */
         private static final class YamlScalars implements Schema, ScalarResolver {
             private static final Pattern BOOL =
@@ -321,7 +321,7 @@ final class PropertyFileParser {
                 return NOTHING.matcher(value).matches() ? Tag.NULL : Tag.STR;
             }
 
-            /** The value as a property has it. */
+            /** Returns the scalar as a property value. */
             static String text(ScalarNode node) {
                 String value = node.getValue();
                 Tag tag = node.getTag();
@@ -334,7 +334,7 @@ final class PropertyFileParser {
                         return String.valueOf(fraction(value.replace("_", "").toLowerCase(Locale.ROOT)));
                     }
                 } catch (NumberFormatException e) {
-                    return value; // an explicit tag on something else
+                    return value; // An explicit tag on a value of another type.
                 }
                 return tag.equals(Tag.NULL) ? "" : value;
             }
@@ -375,7 +375,7 @@ final class PropertyFileParser {
         }
     }
 
-    /** A key that is a file can't be read as one; the message says why, for the log. */
+    /** Thrown if a file-valued key cannot be parsed. The message gives the reason, for the log. */
     static final class MalformedFile extends Exception {
         private static final long serialVersionUID = 1;
 

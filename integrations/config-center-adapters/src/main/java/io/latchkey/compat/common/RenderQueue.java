@@ -16,8 +16,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Renders responses that contain whole namespaces on worker threads, as many at a time as fit in memory. Unlike the HTTP
- * API, the protocols of Spring and Apollo have no pagination. Loop only.
+ * Renders responses that contain whole namespaces on worker threads, as many at a time as fit in memory. Unlike the
+ * HTTP API, the protocols of Spring and Apollo have no pagination. Confined to the event loop.
  */
 final class RenderQueue {
     /** The values exist as strings, in the encoder's buffers and as the response body. */
@@ -88,7 +88,7 @@ final class RenderQueue {
                 startNext();
             });
         }
-        if (!waiting.isEmpty() && !retrying) { // another loop may hold the memory
+        if (!waiting.isEmpty() && !retrying) { // Another event loop may hold the memory.
             retrying = true;
             vertx.setTimer(RETRY_MS, timer -> {
                 retrying = false;

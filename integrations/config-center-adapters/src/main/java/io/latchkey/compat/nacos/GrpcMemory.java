@@ -12,7 +12,7 @@ import io.vertx.grpc.server.GrpcServerRequest;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** Charges the calls on the gRPC port to the server's memory ledger. Loop only. */
+/** Charges the calls on the gRPC port to the server's memory ledger. Confined to the event loop. */
 final class GrpcMemory {
     /** A request exists as bytes, as parsed JSON and as a transaction. */
     private static final int REQUEST_COPIES = 4;
@@ -102,7 +102,7 @@ final class GrpcMemory {
             return;
         }
         ledger.responses.charge(bytes);
-        // progress within a message is not visible, so a response gets more time than a stalled connection elsewhere
+        // Progress within a message is not visible, so allow more time than for a stalled connection elsewhere.
         long timer = vertx.setPeriodic(2L * MemoryLedger.STALL_MS, tick -> {
             ConnectionSlot slot = ConnectionSlot.of(call.connection());
             if (slot != null && !ledger.responses.hasRoom(bytes + ledger.responses.limit() / 4)) {

@@ -13,14 +13,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The one message that Nacos' clients send and take, in Protocol Buffers:
+ * The single Protocol Buffers message that Nacos clients send and receive:
  *
  * <pre>{@code
  * Payload  { Metadata metadata = 2; google.protobuf.Any body = 3; }
  * Metadata { string type = 3; map<string, string> headers = 7; }
  * }</pre>
  *
- * @param type what the body is, as in {@code ConfigQueryRequest}
+ * @param type the type of the body, such as {@code ConfigQueryRequest}
  */
 record GrpcPayload(String type, Map<String, String> headers, JsonObject body) {
     private static final int METADATA = 2;
@@ -31,7 +31,7 @@ record GrpcPayload(String type, Map<String, String> headers, JsonObject body) {
     private static final int HEADER_VALUE = 2;
     private static final int ANY_VALUE = 2;
 
-    /** The bytes are no such message. */
+    /** Thrown if the bytes are not a valid message. */
     static final class Malformed extends Exception {
         private static final long serialVersionUID = 1;
 
@@ -77,7 +77,7 @@ record GrpcPayload(String type, Map<String, String> headers, JsonObject body) {
     /**
      * A field of a body; empty if it is missing or null.
      *
-     * @throws ProblemException if it is no text
+     * @throws ProblemException if the field is not a string
      */
     static String text(JsonObject body, String field) {
         Object value = body.getValue(field);

@@ -36,9 +36,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves {@code serverAddr=HOST:8080}: clients up to version 1.4 by HTTP, later ones by gRPC. A tenant is a namespace,
- * {@code public} if there is none; the data id of the default group is a key, and in another group it lies below the
- * group's name.
+ * Serves Nacos clients at {@code serverAddr=HOST:8080}: over HTTP up to version 1.4, and over gRPC for later versions.
+ * A tenant is a namespace, defaulting to {@code public}. A data ID in the default group is a key; in any other group it
+ * is under the group's name.
  */
 public final class NacosAdapter implements CompatAdapter {
     /** The name of this adapter in the audit log. */
@@ -51,7 +51,7 @@ public final class NacosAdapter implements CompatAdapter {
     private static final String CONFIGS = V1 + "/cs/configs";
     private static final String CONFIG_V2 = "/nacos/v2/cs/config";
     private static final int HOLD_MS_MAX = 50_000;
-    /** The answer has to be there before the client gives up. */
+    /** The response must arrive before the client times out. */
     private static final int EARLY_MS = 500;
 
     private static final String MD5_CONDITION = "casMd5";
@@ -63,7 +63,7 @@ public final class NacosAdapter implements CompatAdapter {
     private final NacosGrpcServer door;
     private final SharedPort port;
 
-    /** @param port where clients connect that speak gRPC */
+    /** @param port the port for gRPC clients */
     public NacosAdapter(Vertx vertx, ConfigContentService contents, HttpLoopContext loop, SharedPort port) {
         this.contents = contents;
         this.signIn = new NacosAuthenticator(loop);
@@ -119,7 +119,7 @@ public final class NacosAdapter implements CompatAdapter {
         return door.close();
     }
 
-    /** Who may do what is checked here, since these clients sign in by parameters. */
+    /** Permissions are checked here, because these clients authenticate with parameters. */
     private static Endpoint of(HttpMethod method, String path, Endpoint.Action action, RequestBodyType content) {
         return Endpoint.of(method, path, RequiredPermission.NOTHING, action)
                 .taking(content)
@@ -130,7 +130,7 @@ public final class NacosAdapter implements CompatAdapter {
         throw ProblemException.notFound(NO_NAMING);
     }
 
-    /** From the query or from a form; empty if it is missing. */
+    /** Returns a query or form parameter, or an empty string if it is absent. */
     static String parameter(ApiRequest request, String name) {
         String value = request.query(name);
         return Objects.requireNonNullElse(
@@ -149,7 +149,7 @@ public final class NacosAdapter implements CompatAdapter {
         return new ApiResponse(200, Map.of("Content-Type", "text/plain;charset=UTF-8"), Buffer.buffer(text.toString()));
     }
 
-    /** Clients of version 1 take each 200 for success, whatever the text says. */
+    /** Version 1 clients treat any 200 as success, regardless of the body. */
     private static ApiResponse published(boolean done) {
         ApiResponse reply = plain(done);
         return done ? reply : new ApiResponse(500, reply.headers(), reply.body());
@@ -207,7 +207,7 @@ public final class NacosAdapter implements CompatAdapter {
                                 tree, asker(request, visitor), key(request).checked())));
     }
 
-    // ---- changes by clients
+    // Writes.
 
     private Future<Boolean> publish(ApiRequest request) {
         return change(
@@ -237,7 +237,7 @@ public final class NacosAdapter implements CompatAdapter {
                 .compose(tree -> signIn.visitor(request, tree).compose(visitor -> change.apply(tree, visitor)));
     }
 
-    // ---- changes for clients
+    // Change notifications.
 
     private void listen(ApiRequest request) {
         List<NacosKey.Listened> listened = NacosKey.listened(parameter(request, "Listening-Configs"));
@@ -269,7 +269,7 @@ public final class NacosAdapter implements CompatAdapter {
                 : Math.min(HOLD_MS_MAX, Math.max(0, Integer.parseInt(header) - EARLY_MS));
     }
 
-    /** Those of which the client has another value, as it is told of them. */
+    /** Returns the keys for which the client has a different value, in the response format. */
     private String changed(DataTree tree, ClientDescriptor asker, List<NacosKey.Listened> listened) {
         return configs.changed(tree, asker, listened).stream()
                 .map(NacosKey::told)
@@ -277,15 +277,14 @@ public final class NacosAdapter implements CompatAdapter {
     }
 
     /**
-     * What pipelines, scripts and consoles ask of Nacos by HTTP, beside the clients of applications: searches and the
-     * past, in versions 1 and 2 of its API. Version 2 has {@code namespaceId} for {@code tenant}, and puts all answers
-     * into an object with a code.
+     * The Nacos HTTP endpoints for pipelines, scripts and consoles: search and history, in API versions 1 and 2.
+     * Version 2 uses {@code namespaceId} instead of {@code tenant} and wraps every response in an object with a code.
      */
     private record NacosLists(ConfigContentService contents, NacosAuthenticator signIn, NacosConfigService configs) {
         private static final String V1 = "/nacos/v1/cs/history";
         private static final String V2 = "/nacos/v2/cs/history";
 
-        /** Finds what an answer is made of, on any thread. */
+        /** Computes the content of a response, on any thread. */
         private interface Question {
             Object answer(DataTree tree, ClientDescriptor asker);
         }
@@ -306,7 +305,7 @@ public final class NacosAdapter implements CompatAdapter {
             return Endpoint.of(GET, path, RequiredPermission.NOTHING, action).ignoringOthers();
         }
 
-        /** The list that {@code search=accurate} or {@code search=blur} asks for. */
+        /** Handles {@code search=accurate} and {@code search=blur}. */
         void search(ApiRequest request) {
             NacosListResponses.Search search = new NacosListResponses.Search(
                     NacosAdapter.parameter(request, "dataId"),
@@ -319,7 +318,7 @@ public final class NacosAdapter implements CompatAdapter {
             plain(request, (tree, asker) -> new NacosListResponses(contents).search(tree, asker, place, search, page));
         }
 
-        /** All about one configuration, for {@code show=all}. */
+        /** Handles {@code show=all}, which returns the details of one configuration. */
         void detail(ApiRequest request) {
             NacosKey key = NacosAdapter.key(request);
             plain(
@@ -377,7 +376,7 @@ public final class NacosAdapter implements CompatAdapter {
             request.answer(coded(ask(request, question), false));
         }
 
-        /** An answer of version 2 of the API, also if something has failed. */
+        /** Wraps a result or failure in the version 2 response format. */
         static Future<ApiResponse> coded(Future<?> answer, boolean writing) {
             return answer.map(data -> ApiResponse.ok(coded(0, "success", data))).recover(failure -> {
                 ProblemException problem = ProblemException.of(failure, writing);

@@ -19,12 +19,12 @@ import io.vertx.core.Future;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Who sends a request of Nacos' clients: by the text that the sign-in has given, or by name and password. */
+/** Authenticates Nacos clients, by the access token from their login or by name and password. */
 final class NacosAuthenticator {
-    /** After this time a client signs in again. */
+    /** The time after which a client logs in again. */
     static final long TOKEN_SECONDS = TimeUnit.HOURS.toSeconds(5);
 
-    /** Longer, since clients are late. */
+    /** Longer, because clients renew late. */
     private static final long SESSION_MS = TimeUnit.HOURS.toMillis(6);
 
     private final HttpLoopContext loop;
@@ -38,7 +38,7 @@ final class NacosAuthenticator {
         this.writer = loop.accessWriter();
     }
 
-    /** Who sends a request by HTTP. Fails as {@link #visitor(AuthenticatedCaller, String, DataTree)}. */
+    /** Authenticates an HTTP request. Fails like {@link #visitor(AuthenticatedCaller, String, DataTree)}. */
     Future<AuthenticatedCaller> visitor(ApiRequest request, DataTree tree) {
         return visitor(
                 request.visitor(),
@@ -49,10 +49,10 @@ final class NacosAuthenticator {
     }
 
     /**
-     * Fails with 403 if nobody has signed in, at which the client signs in again.
+     * Fails with 403 if the client is unauthenticated, which makes it log in again.
      *
-     * @param visitor as the connection shows it
-     * @param token   that the sign-in has given; empty for none
+     * @param visitor the caller as identified by the connection
+     * @param token the access token from the login, or empty
      */
     Future<AuthenticatedCaller> visitor(AuthenticatedCaller visitor, String token, DataTree tree) {
         return visitor(visitor, token, null, null, tree);
@@ -88,9 +88,9 @@ final class NacosAuthenticator {
     }
 
     /**
-     * What the client sends from now on.
+     * Returns the access token for the client's later requests.
      *
-     * @param password of the user; or the text of a token, which then stands for itself
+     * @param password the user's password, or a Latchkey token, which is returned as is
      */
     Future<String> signIn(String name, String password, RequestAttribution by) {
         loop.serving();

@@ -31,26 +31,26 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What clients of Nacos read and change, whatever protocol they speak. Loop only. */
+/** Reads and writes configuration for Nacos clients, independently of their protocol. Confined to the event loop. */
 record NacosConfigService(ConfigContentService contents, HttpLoopContext loop) {
     /**
-     * A value as these clients get it.
+     * A value as Nacos clients receive it.
      *
-     * @param type as Nacos names formats
+     * @param type the format, as named by Nacos
      */
     record Found(byte[] value, String md5, String type) {}
 
     /**
      * A value that a client publishes.
      *
-     * @param casMd5  the MD5 of the value that it replaces; empty for any
-     * @param some    addresses or a tag of those that are to have it first; empty for all
-     * @param dataKey by which the client has encrypted it; empty for none
-     * @param type    as Nacos names formats; empty for none
+     * @param casMd5 the MD5 of the value to replace, or empty for any
+     * @param some the addresses or tag of a gray release, or empty for all clients
+     * @param dataKey the key with which the client encrypted it, or empty
+     * @param type the format as named by Nacos, or empty
      */
     record Publication(ConfigKey key, String content, String casMd5, String some, String dataKey, String type) {}
 
-    /** Nothing is done for everybody that a client wants for some. */
+    /** Rejects a gray publication rather than applying it to all clients. */
     private static ProblemException notForSome() {
         return ProblemException.badRequest(
                 "betaIps and tags are not supported; nothing was changed. For a gray release, use 'latchkey gray"
@@ -76,20 +76,20 @@ record NacosConfigService(ConfigContentService contents, HttpLoopContext loop) {
         return new Found(value, contents.md5(value), type(tree, key));
     }
 
-    /** As Nacos names it, by which clients know whether to tell their listeners of single properties. */
+    /** Returns the Nacos format name, which determines whether clients notify their per-property listeners. */
     static String type(DataTree tree, ConfigKey key) {
         ValueFormat format = FormatSettings.formatOf(tree, key);
         boolean isPage = key.key().toLowerCase(Locale.ROOT).matches(".*\\.html?");
         return format != ValueFormat.ANY ? format.word() : isPage ? "html" : "text";
     }
 
-    /** Clients send no MD5 of an empty text. */
+    /** Clients send no MD5 for empty content. */
     private boolean has(byte @Nullable [] value, String md5) {
         boolean none = value == null || value.length == 0;
         return (none && md5.isEmpty()) || (value != null && contents.md5(value).equals(md5));
     }
 
-    /** Those of which the client has another value. */
+    /** Returns the keys for which the client has a different value. */
     List<NacosKey> changed(DataTree tree, ClientDescriptor asker, Collection<NacosKey.Listened> listened) {
         Map<String, @Nullable ClientNamespaceView> namespaces = new HashMap<>();
         List<NacosKey> changed = new ArrayList<>();
@@ -107,7 +107,7 @@ record NacosConfigService(ConfigContentService contents, HttpLoopContext loop) {
         return changed;
     }
 
-    /** Gives false if another value is there than the client wants to replace. */
+    /** Completes with false if the current value is not the one that the client expects. */
     Future<Boolean> publish(DataTree tree, AuthenticatedCaller visitor, Publication wanted) {
         byte[] value = wanted.content().getBytes(StandardCharsets.UTF_8);
         int bytesMax = loop.config().limits().valueBytesMax();
@@ -144,9 +144,9 @@ record NacosConfigService(ConfigContentService contents, HttpLoopContext loop) {
     }
 
     /**
-     * Does nothing if the key is missing.
+     * Deletes a key, doing nothing if it is missing.
      *
-     * @param some a tag of those that are to lose it; empty for all
+     * @param some the tag of a gray release, or empty for all clients
      */
     Future<Boolean> remove(DataTree tree, AuthenticatedCaller visitor, ConfigKey key, String some) {
         if (!some.isBlank()) {

@@ -20,11 +20,11 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client that is connected: what it listens to, and the stream by which it hears that a value has changed. It then
- * says what it has and asks for the value by itself. Loop only.
+ * A connected gRPC client: the keys that it listens to, and the stream on which it is notified of changes. After a
+ * notification, it reports its current state and fetches the value itself. Confined to the event loop.
  */
 final class NacosGrpcConnection {
-    /** A client opens another connection for each 3,000. */
+    /** A client opens another connection for every 3,000 keys. */
     private static final int KEYS_MAX = 10_000;
 
     /** One listened key without its text, including a change notification that the client has not read. */
@@ -45,24 +45,24 @@ final class NacosGrpcConnection {
     private long keyBytes;
     private long pushes;
     private int unsent;
-    /** Only the last one counts. */
+    /** Counts the waits, of which only the latest is valid. */
     private long waits;
 
     private boolean sentAway;
     private boolean gone;
 
-    /** What the client listens to in one namespace. */
+    /** The keys that the client listens to in one namespace. */
     private static final class Followed {
         private final Map<String, Listened> byName = new HashMap<>();
-        /** Of which the client was told that they have changed, and has not said yet what it has now. */
+        /** The keys for which the client was notified and has not yet reported its new state. */
         private final Set<String> told = new HashSet<>();
-        /** The last change that was looked at. */
+        /** The last change examined. */
         private long changedAt;
-        /** Up to there the client has everything that concerns it. */
+        /** The zxid up to which the client has every relevant change. */
         private long holds;
     }
 
-    /** @param labels what the client says of itself */
+    /** @param labels the labels that the client reports */
     NacosGrpcConnection(
             ConfigContentService contents,
             NacosConfigService configs,
@@ -77,16 +77,16 @@ final class NacosGrpcConnection {
         this.labels = Map.copyOf(labels);
     }
 
-    /** A client that says what it is able to do waits for the same of the server before its first request. */
+    /** A client that announces its capabilities waits for the server's before sending its first request. */
     void confirmSetup() {
         send("SetupAckRequest", new JsonObject().put("abilityTable", new JsonObject()));
     }
 
     /**
-     * The client listens to these from now on, and says what it has.
+     * Adds keys to listen to, with the client's current values.
      *
-     * @param tree the newest that this loop has, or a change could be missed
-     * @return those of which it has another value
+     * @param tree this event loop's latest tree, or a change could be missed
+     * @return the keys for which the client has a different value
      */
     List<NacosKey> listen(DataTree tree, ClientDescriptor who, List<Listened> listened) {
         if (gone) {
@@ -134,13 +134,13 @@ final class NacosGrpcConnection {
         return changed;
     }
 
-    /** Whether it listens to that already. */
+    /** Returns whether the client already listens to the key. */
     boolean follows(NacosKey key) {
         Followed followed = namespaces.get(key.namespace());
         return followed != null && followed.byName.containsKey(key.name());
     }
 
-    /** The client does not listen to these any more. */
+    /** Stops listening to the keys. */
     void forget(List<Listened> listened) {
         for (Listened each : listened) {
             Followed followed = namespaces.get(each.key().namespace());
@@ -180,7 +180,7 @@ final class NacosGrpcConnection {
         }
     }
 
-    /** The client has sent something, so it is still there. */
+    /** Records activity from the client. */
     void lives() {
         ClientDescriptor who = asker;
         if (who != null) {
@@ -188,7 +188,7 @@ final class NacosGrpcConnection {
         }
     }
 
-    // ---- changes
+    // Changes.
 
     /** Waits for the next change in any of the namespaces. */
     private void follow() {
@@ -215,7 +215,7 @@ final class NacosGrpcConnection {
         try {
             who = contents.renewed(Objects.requireNonNull(asker), tree);
         } catch (ProblemException ended) {
-            end(); // it comes back, and has to sign in
+            end(); // The client reconnects and must authenticate again.
             return;
         }
         namespaces.forEach((name, followed) -> {
@@ -229,7 +229,7 @@ final class NacosGrpcConnection {
         });
     }
 
-    /** Those that may have changed, and of which the client was not told already. */
+    /** Returns the keys that may have changed and for which the client has not been notified. */
     private List<Listened> concerned(DataTree tree, String namespace, Followed followed, long since) {
         Collection<Listened> some = contents.changedKeys(tree, namespace, since)
                 .<Collection<Listened>>map(names -> names.stream()
@@ -252,7 +252,7 @@ final class NacosGrpcConnection {
         if (gone) {
             return;
         } else if (unsent >= keys + UNSENT_SPARE) {
-            end(); // the client does not read its notifications; it reconnects and listens again
+            end(); // The client is not reading its notifications. It reconnects and listens again.
             return;
         }
         unsent++;
@@ -261,9 +261,9 @@ final class NacosGrpcConnection {
                 .onComplete(sent -> unsent--);
     }
 
-    // ---- the end
+    // Shutdown.
 
-    /** Asks the client to go to another server. Until then it can read here, and is told of changes. */
+    /** Asks the client to move to another server. Until it does, it can still read and is notified of changes. */
     void sendAway() {
         if (gone || sentAway) {
             return;
@@ -282,7 +282,7 @@ final class NacosGrpcConnection {
         send("ConnectResetRequest", new JsonObject());
     }
 
-    /** Ends the stream, at which the client goes to another server. */
+    /** Ends the stream, which makes the client move to another server. */
     void end() {
         if (!gone) {
             left();
@@ -298,7 +298,7 @@ final class NacosGrpcConnection {
         return gone;
     }
 
-    /** The client has gone. */
+    /** Called when the client disconnects. */
     void left() {
         if (!gone) {
             gone = true;

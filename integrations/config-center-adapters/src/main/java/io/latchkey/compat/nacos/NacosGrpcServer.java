@@ -41,22 +41,19 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
- * The port of clients that speak gRPC. Each has one connection, for its requests and for a stream by which it is told
- * of changes. Loop only.
+ * The gRPC port for Nacos clients. Each client has one connection, which carries its requests and a stream of change
+ * notifications. Confined to the event loop.
  */
 final class NacosGrpcServer {
     private static final String REQUEST = "Request/request";
     private static final String STREAM = "BiRequestStream/requestBiStream";
     private static final int STREAMS_PER_CONNECTION = 100;
-    /**
-     * What a client may send before it has to wait for a word from here, which takes long from far away; as Nacos has
-     * it.
-     */
+    /** The flow control window, as in Nacos. A smaller one would be slow over high-latency links. */
     private static final int WINDOW_BYTES = 1 << 20;
 
-    /** Clients give up a health check and a first request after 3 s. */
+    /** Clients time out a health check and their first request after 3 s. */
     private static final int PATIENCE_MS = 2_000;
-    /** In this time clients have found another server, if there is one. */
+    /** The time in which clients find another server, if there is one. */
     private static final int MOVE_MS = 1_000;
 
     /** The labels in a setup message are retained for the life of the connection. */
@@ -72,7 +69,7 @@ final class NacosGrpcServer {
     private final GrpcMemory memory;
     private final Map<HttpConnection, NacosGrpcConnection> clients = new HashMap<>();
     private @Nullable HttpServer server;
-    /** Once the server stops. */
+    /** Set when the server is stopping. */
     private @Nullable Promise<Void> empty;
 
     private long connections;
@@ -114,7 +111,7 @@ final class NacosGrpcServer {
                 .mapEmpty();
     }
 
-    /** Others than those that TLS has refused have only gone. */
+    /** Reports TLS failures. Other failures are ordinary disconnects. */
     private void broken(Throwable failure) {
         if (failure instanceof SSLException) {
             refusals.warn(
@@ -127,7 +124,7 @@ final class NacosGrpcServer {
         }
     }
 
-    /** Browsers can't send this to another site's port, as they could with HTTP/1.1. */
+    /** Browsers cannot send such a request to another site's port, as they could with HTTP/1.1. */
     private void admit(HttpServerRequest request, GrpcServer calls) {
         if (request.version() == HttpVersion.HTTP_2) {
             if (memory.admit(request)) {
@@ -156,7 +153,7 @@ final class NacosGrpcServer {
         }
     }
 
-    // ---- single requests
+    // Unary calls.
 
     private void answer(GrpcServerRequest<Buffer, Buffer> call, Buffer bytes) {
         GrpcPayload request = read(call, bytes);
@@ -203,7 +200,7 @@ final class NacosGrpcServer {
         }
     }
 
-    /** A client that gets an error goes to another server; so it waits while a new leader is elected. */
+    /** Waits out a leader election, because an error makes the client switch servers. */
     private Future<Void> serving() {
         if (closing) {
             return Future.failedFuture("the server is shutting down");
@@ -227,9 +224,9 @@ final class NacosGrpcServer {
                 : GrpcAnswers.done("HealthCheckResponse", new JsonObject());
     }
 
-    // ---- streams
+    // Streams.
 
-    /** The first message sets up the connection; the others say that a client has heard of a change. */
+    /** The first message sets up the connection. Later ones acknowledge change notifications. */
     private void hear(GrpcServerRequest<Buffer, Buffer> call, Buffer bytes) {
         GrpcPayload message = read(call, bytes);
         HttpConnection connection = call.connection();
@@ -267,7 +264,7 @@ final class NacosGrpcServer {
         });
     }
 
-    /** Sends all clients to other servers, and gives them a moment to get there while this one still serves. */
+    /** Redirects all clients to other servers, and keeps serving briefly while they move. */
     Future<?> close() {
         closing = true;
         boolean others = loop.cluster().membership().of(loop.latest()).members().size() > 1;
@@ -284,14 +281,14 @@ final class NacosGrpcServer {
         });
     }
 
-    /** What a client says of itself when it connects, so that gray releases can be for some clients only. */
+    /** The labels that a client reports when it connects, used to target gray releases. */
     private static final class ConnectionLabels {
-        /** Clients put it before the labels that their application has set by {@code nacos.app.conn.labels}. */
+        /** The prefix that clients add to the labels set with {@code nacos.app.conn.labels}. */
         private static final String OF_APPLICATION = "app_";
 
         private ConnectionLabels() {}
 
-        /** Those of the application go by the names that it has given them, and count before the client's own. */
+        /** The application's labels keep their original names and take precedence over the client's own. */
         static Map<String, String> of(JsonObject setup) {
             Map<String, String> labels = new HashMap<>();
             if (setup.getValue("labels") instanceof JsonObject sent) {
@@ -309,7 +306,7 @@ final class NacosGrpcServer {
         }
     }
 
-    /** Answers what clients ask that speak gRPC. Loop only. */
+    /** Handles the requests of gRPC clients. Confined to the event loop. */
     private record GrpcAnswers(
             HttpLoopContext loop,
             ConfigContentService contents,
@@ -319,7 +316,7 @@ final class NacosGrpcServer {
         private static final String RESULT = "resultCode";
         private static final int DONE = 200;
         private static final int FAILED = 500;
-        /** As clients know them; others they only log. */
+        /** The error codes that clients recognize. They only log others. */
         private static final int NO_SUCH_VALUE = 300;
 
         private static final int NO_SUCH_CONNECTION = 301;
@@ -328,7 +325,7 @@ final class NacosGrpcServer {
         private static final int CONFLICT = 409;
         private static final int STOPS = 503;
 
-        /** A request, with the connection by which it has come. */
+        /** A request and its connection. */
         private record Asked(GrpcPayload request, NacosGrpcConnection client, HttpConnection connection) {
             JsonObject body() {
                 return request.body();
@@ -347,7 +344,8 @@ final class NacosGrpcServer {
             }
 
             /**
-             * Whether the client asks since it was told of a change, and will be told if something is missing here yet.
+             * Returns whether the client is fetching after a notification, and will be notified again if this server is
+             * still behind.
              */
             boolean isTold() {
                 return switch (request.type()) {
@@ -359,7 +357,7 @@ final class NacosGrpcServer {
             }
         }
 
-        /** @param client null if the connection was not set up; then the client makes another one */
+        /** @param client null if the connection was not set up, in which case the client reconnects */
         Future<GrpcPayload> answer(
                 GrpcPayload request, @Nullable NacosGrpcConnection client, HttpConnection connection) {
             if (client == null) {
@@ -379,12 +377,12 @@ final class NacosGrpcServer {
             return whole(type, body.put(RESULT, DONE));
         }
 
-        /** At which a client turns to another server, or gives up. */
+        /** Returns an error that makes the client try another server or give up. */
         static GrpcPayload error(int code, String message) {
             return whole("ErrorResponse", failed(code, message));
         }
 
-        /** Some clients look at the one, some at the other. */
+        /** Some clients read one field and some the other. */
         private static GrpcPayload whole(String type, JsonObject body) {
             return GrpcPayload.of(
                     type,
@@ -392,7 +390,7 @@ final class NacosGrpcServer {
                             .put("errorCode", body.getInteger("errorCode", 0)));
         }
 
-        /** At which a client makes a new one. */
+        /** Returns the error that makes the client reconnect. */
         static GrpcPayload unknownConnection() {
             return error(NO_SUCH_CONNECTION, "this connection was not set up");
         }
@@ -418,7 +416,7 @@ final class NacosGrpcServer {
                     .map(body -> whole(type, body.put("requestId", asked.body().getValue("requestId"))));
         }
 
-        /** The newest tree, and who asks. */
+        /** The latest tree and the requesting client. */
         private record Present(DataTree tree, ClientDescriptor asker) {}
 
         private Future<ClientDescriptor> asker(Asked asked, DataTree tree) {
@@ -480,8 +478,7 @@ final class NacosGrpcServer {
         }
 
         /**
-         * A client that was sent away may take the answer for one of the server to which it goes, and never tell that
-         * one to what it listens.
+         * A redirected client may mistake the response for one from its new server, and never register its keys there.
          */
         private Future<JsonObject> listen(Asked asked, Present now) {
             if (asked.client().isSentAway()) {

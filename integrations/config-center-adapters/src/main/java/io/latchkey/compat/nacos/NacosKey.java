@@ -9,9 +9,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A configuration as a client names it, which has to be repeated in just that way.
+ * A configuration's name as a client sent it, which responses must echo exactly.
  *
- * @param tenant null if the client has named none
+ * @param tenant null if the client specified none
  */
 record NacosKey(String dataId, String group, @Nullable String tenant) {
     private static final String DEFAULT_GROUP = "DEFAULT_GROUP";
@@ -20,14 +20,14 @@ record NacosKey(String dataId, String group, @Nullable String tenant) {
     private static final String FIELD = "\u0002";
     private static final String ENTRY = "\u0001";
 
-    /** What a client listens to, and the MD5 of the value that it has; empty if it has none. */
+    /** A key that a client listens to, with the MD5 of its current value, or empty if it has none. */
     record Listened(NacosKey key, String md5) {}
 
     String namespace() {
         return tenant == null || tenant.isBlank() ? DEFAULT_TENANT : tenant;
     }
 
-    /** Relative to the namespace. */
+    /** Returns the key relative to the namespace. */
     String name() {
         return group.isEmpty() || group.equals(DEFAULT_GROUP) ? dataId : group + "/" + dataId;
     }
@@ -42,7 +42,7 @@ record NacosKey(String dataId, String group, @Nullable String tenant) {
         return key;
     }
 
-    /** The same of one that is to be published, which other servers of Nacos' clients have to take too. */
+    /** Validates a key for publishing, which must also be acceptable to other Nacos servers. */
     ConfigKey publishable() {
         if (!NAMES.matcher(dataId).matches() || !NAMES.matcher(group).matches()) {
             throw ProblemException.badName(
@@ -51,7 +51,7 @@ record NacosKey(String dataId, String group, @Nullable String tenant) {
         return checked();
     }
 
-    /** What lies there in a namespace; null if no client can ask for it. */
+    /** Returns the Nacos name of a key in a namespace, or null if no client can request it. */
     static @Nullable NacosKey at(String name, @Nullable String tenant) {
         int slash = name.lastIndexOf('/');
         String group = slash < 0 ? DEFAULT_GROUP : name.substring(0, slash);
@@ -60,7 +60,7 @@ record NacosKey(String dataId, String group, @Nullable String tenant) {
                 : new NacosKey(name.substring(slash + 1), group, tenant);
     }
 
-    /** Reads the parameter {@code Listening-Configs}. */
+    /** Parses the {@code Listening-Configs} parameter. */
     static List<Listened> listened(@Nullable String text) {
         List<Listened> all = new ArrayList<>();
         for (String entry : text == null ? new String[0] : text.split(ENTRY, -1)) {
@@ -76,7 +76,7 @@ record NacosKey(String dataId, String group, @Nullable String tenant) {
         return all;
     }
 
-    /** From a message that names one. */
+    /** Reads the key from a message. */
     static NacosKey of(JsonObject message) {
         return new NacosKey(
                 GrpcPayload.text(message, "dataId"),
@@ -84,12 +84,12 @@ record NacosKey(String dataId, String group, @Nullable String tenant) {
                 message.getValue("tenant") instanceof String tenant ? tenant : null);
     }
 
-    /** As messages name it. */
+    /** Returns the form used in messages. */
     JsonObject json() {
         return new JsonObject().put("dataId", dataId).put("group", group).put("tenant", tenant);
     }
 
-    /** As an answer to a listener has it. */
+    /** Returns the form used in listener responses. */
     String told() {
         return dataId + FIELD + group + (tenant == null || tenant.isEmpty() ? "" : FIELD + tenant) + ENTRY;
     }

@@ -27,8 +27,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lists of configurations, and the past of each, in the form in which Nacos' HTTP API has them. The number of a past
- * change ({@code nid}) is the version that it made. Any thread.
+ * Lists configurations and their history in the format of the Nacos HTTP API. The ID of a history entry ({@code nid})
+ * is the version that it created. Thread-safe.
  */
 record NacosListResponses(ConfigContentService contents) {
 
@@ -38,12 +38,12 @@ record NacosListResponses(ConfigContentService contents) {
             .withZone(ZoneOffset.UTC);
 
     /**
-     * Which part of a list is wanted.
+     * The requested page.
      *
-     * @param number 1 for the first
+     * @param number the page number, starting at 1
      */
     record Page(int number, int size) {
-        /** From parameters, which may be missing. */
+        /** Parses the parameters, which may be absent. */
         static Page of(String number, String size) {
             return new Page(positive(number, 1, Integer.MAX_VALUE), positive(size, 100, SIZE_MAX));
         }
@@ -69,11 +69,11 @@ record NacosListResponses(ConfigContentService contents) {
     }
 
     /**
-     * What is looked for; what is empty matches all.
+     * Search criteria. An empty criterion matches everything.
      *
-     * @param exactly whether {@code *} is no placeholder
-     * @param content a part of the value
-     * @param types   with commas between them
+     * @param exactly whether {@code *} is literal rather than a wildcard
+     * @param content a substring of the value
+     * @param types comma-separated types
      */
     record Search(String dataId, String group, boolean exactly, String content, String types) {
         private boolean covers(NacosKey key) {
@@ -89,7 +89,9 @@ record NacosListResponses(ConfigContentService contents) {
                 return false;
             }
             int at = parts[0].length();
-            for (int i = 1; i < parts.length - 1; i++) { // no regular expression: of many stars it takes for ever
+            for (int i = 1;
+                    i < parts.length - 1;
+                    i++) { // Avoid a regular expression, which would backtrack excessively with many wildcards.
                 int found = name.indexOf(parts[i], at);
                 if (found < 0) {
                     return false;
@@ -105,7 +107,7 @@ record NacosListResponses(ConfigContentService contents) {
         }
     }
 
-    /** The configurations of a namespace that fit, with their values. */
+    /** Returns the matching configurations of a namespace, with their values. */
     JsonObject search(DataTree tree, ClientDescriptor asker, NacosKey place, Search search, Page page) {
         ClientNamespaceView namespace = contents.namespace(tree, place.namespace(), asker);
         SortedMap<String, byte[]> values = namespace == null ? new TreeMap<>() : namespace.values();
@@ -144,7 +146,7 @@ record NacosListResponses(ConfigContentService contents) {
                 .put("encryptedDataKey", "");
     }
 
-    /** All about one configuration. */
+    /** Returns the details of one configuration. */
     JsonObject detail(DataTree tree, ClientDescriptor asker, NacosKey key, byte[] value) {
         ConfigTree.Entry live = new ConfigTree(tree).get(key.checked());
         List<Revision> history = new ConfigTree(tree).history(key.checked());
@@ -170,7 +172,7 @@ record NacosListResponses(ConfigContentService contents) {
                 .put("type", NacosConfigService.type(tree, key.checked()));
     }
 
-    /** The names of all that the asker may read in a namespace. */
+    /** Returns the names that the client may read in a namespace. */
     JsonArray names(DataTree tree, ClientDescriptor asker, NacosKey place) {
         ClientNamespaceView namespace = contents.namespace(tree, place.namespace(), asker);
         JsonArray names = new JsonArray();
@@ -184,9 +186,9 @@ record NacosListResponses(ConfigContentService contents) {
         return names;
     }
 
-    // ---- the past
+    // History.
 
-    /** What has happened to a configuration, the last change first. */
+    /** Returns a configuration's history, newest first. */
     JsonObject history(DataTree tree, ClientDescriptor asker, NacosKey key, Page page) {
         List<Revision> all = readable(tree, asker, key);
         JsonArray items = new JsonArray();
@@ -194,7 +196,7 @@ record NacosListResponses(ConfigContentService contents) {
         return page.json(all.size(), items);
     }
 
-    /** One change, with the value that it has replaced; of the first one, with the value that it has set. */
+    /** Returns one change with the value that it replaced or, for the first change, the value that it set. */
     JsonObject change(DataTree tree, ClientDescriptor asker, NacosKey key, String nid) {
         for (Revision each : readable(tree, asker, key)) {
             if (nid.isEmpty() || nid.equals(Integer.toString(each.version()))) {

@@ -38,16 +38,18 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves {@code spring.config.import=configserver:http://HOST:8080/spring}. The application {@code shop} with the
- * profile {@code prod} gets the namespaces {@code shop-prod}, {@code application-prod}, {@code shop} and
- * {@code application}.
+ * Serves Spring Cloud Config clients at {@code spring.config.import=configserver:http://HOST:8080/spring}. The
+ * application {@code shop} with the profile {@code prod} gets the namespaces {@code shop-prod}, {@code
+ * application-prod}, {@code shop} and {@code application}.
  */
 public record SpringCloudConfigAdapter(ConfigContentService contents) implements CompatAdapter {
-    /** Branches that stand for what is live. */
+    /** The branch names that denote the live configuration. */
     private static final Set<String> LIVE = Set.of("", "main", "master");
 
     private static final String STATE = "X-Config-State";
-    /** Applications send it by {@code spring.cloud.config.headers}, to get gray releases that are for their labels. */
+    /**
+     * The header, set with {@code spring.cloud.config.headers}, that carries an application's labels for gray releases.
+     */
     private static final String LABELS = "Latchkey-Labels";
 
     @Override
@@ -77,8 +79,8 @@ public record SpringCloudConfigAdapter(ConfigContentService contents) implements
     }
 
     /**
-     * One key, like the {@code logback.xml} that {@code logging.config} names, with the application's properties filled
-     * in; {@code logback-prod.xml} comes before it for the profile {@code prod}.
+     * Serves one key, such as the {@code logback.xml} named by {@code logging.config}, with placeholders resolved. For
+     * the profile {@code prod}, {@code logback-prod.xml} takes precedence.
      */
     private void file(ApiRequest request) {
         String label = request.part("label");
@@ -90,7 +92,7 @@ public record SpringCloudConfigAdapter(ConfigContentService contents) implements
         }
     }
 
-    /** Whether the address goes on with the file's name, without a label before it. */
+    /** Returns whether the path continues with the file name, without a label. */
     private static boolean isFileAlone(ApiRequest request) {
         return request.query("useDefaultLabel") != null;
     }
@@ -150,7 +152,7 @@ public record SpringCloudConfigAdapter(ConfigContentService contents) implements
         }
         Sources sources = new Sources(list(request.part(part)), list(request.part("profiles")));
         if (sources.profiles().stream().anyMatch(profile -> profile.matches(".*\\.(ya?ml|json|properties)"))) {
-            refuseFile(); // a branch, and the name of such a file
+            refuseFile(); // A branch followed by the name of such a file.
         }
         for (String namespace : sources.namespaces()) {
             String problem = ConfigKey.namespaceProblem(namespace);
@@ -182,7 +184,7 @@ public record SpringCloudConfigAdapter(ConfigContentService contents) implements
         request.answer(tree.compose(now -> reply(now, sources, contents.renewed(asker, now))));
     }
 
-    /** The tree as soon as it has something that the client does not know, or when the time is over. */
+    /** Returns the tree once it has a change that the client lacks, or the timeout elapses. */
     private Future<DataTree> changed(ApiRequest request, Sources sources, ClientDescriptor asker, WatchState state) {
         return contents.newestFor(state.changed()).compose(tree -> {
             if (changedAt(tree, sources) == state.changed()) {
@@ -199,7 +201,10 @@ public record SpringCloudConfigAdapter(ConfigContentService contents) implements
         });
     }
 
-    /** Of all namespaces that an application may have, since it sends the same state with and without its profiles. */
+    /**
+     * Covers all namespaces that the application may have, because it sends the same state with and without its
+     * profiles.
+     */
     private long changedAt(DataTree tree, Sources sources) {
         return sources.applications().stream()
                 .mapToLong(application -> contents.changedAtAny(tree, application))
@@ -252,19 +257,19 @@ public record SpringCloudConfigAdapter(ConfigContentService contents) implements
     }
 
     /**
-     * What a client says of the answer that it had last. If an answer had the same state as the one before, the client
-     * would never ask again, so the time is a part of it.
+     * The state that a client echoes from its last response. It includes a timestamp, because the client stops polling
+     * if two responses have the same state.
      *
-     * @param changed  the last change that the client knows
-     * @param issuedMs when it was told of that, by the clock of that server
+     * @param changed the last change that the client knows
+     * @param issuedMs when the state was issued, on the issuing server's clock
      */
     private record WatchState(long changed, long issuedMs) {
-        /** An application that ends waits for its request, and so may its other scheduled tasks. */
+        /** An application that is shutting down waits for its request, as may its other scheduled tasks. */
         static final long HOLD_MS = 10_000;
 
         private static final Pattern FORM = Pattern.compile("(\\d{1,18})\\.(\\d{1,18})");
 
-        /** Null for nothing, and for what another server has made up. */
+        /** Returns null if the state is absent or comes from another kind of server. */
         static @Nullable WatchState parse(@Nullable String text) {
             Matcher parts = FORM.matcher(text == null ? "" : text.strip());
             return parts.matches()
@@ -273,8 +278,8 @@ public record SpringCloudConfigAdapter(ConfigContentService contents) implements
         }
 
         /**
-         * How long a request with this state may wait. A client sends two requests with the same state, one after the
-         * other; the time counts from the answer before, so that the second does not wait once more.
+         * Returns how long a request with this state may wait. A client sends two consecutive requests with the same
+         * state, so the time is measured from the previous response and the second does not wait again.
          */
         long waitMs(long nowMs) {
             return Math.min(HOLD_MS, Math.max(0, issuedMs + HOLD_MS - nowMs));
@@ -286,17 +291,17 @@ public record SpringCloudConfigAdapter(ConfigContentService contents) implements
         }
     }
 
-    /** A text in which {@code ${name:otherwise}} stands for properties, as Spring's own server fills them in. */
+    /** Resolves {@code ${name:otherwise}} placeholders as Spring Cloud Config Server does. */
     private static final class FilledText {
         private static final String OPEN = "${";
-        /** What values that hold others may make of a text. */
+        /** The maximum length after nested placeholders are expanded. */
         private static final int LENGTH_MAX = 10_000_000;
 
         private static final int PLACEHOLDERS_MAX = 10_000;
         private static final int LEVELS_MAX = 100;
 
         private final Function<String, @Nullable String> properties;
-        /** Names that are being filled in, which can't be part of themselves. */
+        /** The names being resolved, to detect circular references. */
         private final Set<String> open = new HashSet<>();
 
         private int placeholders;
@@ -306,7 +311,7 @@ public record SpringCloudConfigAdapter(ConfigContentService contents) implements
             this.properties = properties;
         }
 
-        /** What names no property stays as it is, and so does what has a backslash before it, without that. */
+        /** Leaves unknown placeholders unchanged. An escaped placeholder only loses its backslash. */
         static String of(String text, Function<String, @Nullable String> properties) {
             return new FilledText(properties).fill(text);
         }
@@ -330,7 +335,7 @@ public record SpringCloudConfigAdapter(ConfigContentService contents) implements
             return filled.append(text, at, text.length()).toString();
         }
 
-        /** Where the placeholder ends; -1 if it does not. */
+        /** Returns the end of the placeholder, or -1 if it is unterminated. */
         private static int end(String text, int from) {
             int levels = 1;
             for (int i = from; i < text.length(); i++) {
@@ -343,7 +348,9 @@ public record SpringCloudConfigAdapter(ConfigContentService contents) implements
             return -1;
         }
 
-        /** Null if it stays as it is; so do all that are too many, or too deep within each other. */
+        /**
+         * Returns null to leave the placeholder unchanged, including when there are too many or they nest too deeply.
+         */
         private @Nullable String value(String placeholder) {
             if (++placeholders > PLACEHOLDERS_MAX || levels == LEVELS_MAX) {
                 return null;
@@ -376,23 +383,23 @@ public record SpringCloudConfigAdapter(ConfigContentService contents) implements
     }
 
     /**
-     * What one request asks for, in the order of Spring's own server: of several profiles the last comes first, and
-     * {@code application} is for all applications.
+     * The sources of one request, in the order of Spring Cloud Config Server: the last profile comes first, and {@code
+     * application} applies to all applications.
      *
-     * @param names    of applications
-     * @param profiles that are active
+     * @param names the application names
+     * @param profiles the active profiles
      */
     private record Sources(List<String> names, List<String> profiles) {
-        /** The namespace that all applications have. */
+        /** The namespace shared by all applications. */
         static final String ALL = "application";
 
-        /** What a client names that has no profile, or does not know its profiles yet. */
+        /** The profile that a client sends if it has none or has not determined its profiles yet. */
         private static final String NO_PROFILE = "default";
 
-        /** By these it chooses them. Once it has, it stops at them. */
+        /** The properties with which a client selects its profiles. Once it has done so, it fails if it sees them. */
         private static final String PROFILES = "spring.profiles.";
 
-        /** All applications whose namespaces count. */
+        /** Returns all applications whose namespaces apply. */
         Set<String> applications() {
             Set<String> applications = new LinkedHashSet<>();
             applications.add(ALL);
@@ -400,7 +407,7 @@ public record SpringCloudConfigAdapter(ConfigContentService contents) implements
             return applications;
         }
 
-        /** The namespaces of which each wins over those behind it. */
+        /** Returns the namespaces, highest precedence first. */
         List<String> namespaces() {
             List<String> namespaces = new ArrayList<>(applications());
             for (String profile : profiles) {
@@ -410,7 +417,7 @@ public record SpringCloudConfigAdapter(ConfigContentService contents) implements
             return namespaces;
         }
 
-        /** The names that a text file may have, of which the first counts that is there. */
+        /** Returns the candidate names of a text file, in order of preference. */
         List<String> files(String key) {
             int dot = key.indexOf('.', key.lastIndexOf('/') + 1) < 0 ? key.length() : key.lastIndexOf('.');
             List<String> files = new ArrayList<>();
@@ -424,9 +431,9 @@ public record SpringCloudConfigAdapter(ConfigContentService contents) implements
         }
 
         /**
-         * The documents of a namespace as the client gets them; each source wins over those behind it: keys, files for
-         * some profiles, other files. A client never forgets a source that is not sent any more. So what may come and
-         * go has a place in a source that is always there, if only empty.
+         * Returns a namespace's property sources, highest precedence first: keys, profile-specific files, other files.
+         * A client never drops a source that is no longer sent, so anything that can disappear is placed in a source
+         * that is always present, even if empty.
          */
         Map<String, Map<String, String>> of(String namespace, List<PropertyDocument> documents) {
             Map<PropertyDocument, List<PropertyDocument>> some = new LinkedHashMap<>();
@@ -505,8 +512,8 @@ public record SpringCloudConfigAdapter(ConfigContentService contents) implements
         }
 
         /**
-         * How a source is called. The client ranks those above the application's own files whose name has a profile
-         * behind a hyphen or comma, as namespaces like {@code shop-prod} have; so no other name may look like that.
+         * Returns the name of a source. The client ranks a source above the application's own files if its name has a
+         * profile after a hyphen or comma, as in {@code shop-prod}, so no other name may look like that.
          */
         private String title(String namespace, String part) {
             String title = "latchkey:" + namespace + part;

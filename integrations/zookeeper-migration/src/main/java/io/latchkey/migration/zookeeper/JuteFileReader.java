@@ -16,9 +16,9 @@ import java.util.zip.Adler32;
 import java.util.zip.CheckedInputStream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads fields from ZooKeeper's files, and computes the checksum of all that was read. */
+/** Reads fields from ZooKeeper's files and checksums everything read. */
 final class JuteFileReader {
-    /** ZooKeeper is never configured to accept longer fields, so a file with a longer one is damaged. */
+    /** ZooKeeper is never configured to accept longer fields, so a longer one indicates corruption. */
     static final int FIELD_BYTES_MAX = 256 << 20;
 
     private static final int BUFFER_BYTES = 1 << 16;
@@ -31,22 +31,22 @@ final class JuteFileReader {
         this.in = new CheckedInputStream(new BufferedInputStream(in, BUFFER_BYTES), new Adler32());
     }
 
-    /** Reads from these bytes only. */
+    /** Reads from an in-memory record. */
     JuteFileReader(byte[] bytes) {
         this.in = new CheckedInputStream(new ByteArrayInputStream(bytes), new Adler32());
     }
 
-    /** How many bytes were read. */
+    /** Returns the number of bytes read. */
     long position() {
         return position;
     }
 
-    /** How many bytes are left, of a record that is completely in memory. */
+    /** Returns the remaining bytes of an in-memory record. */
     int left() throws IOException {
         return in.available();
     }
 
-    /** Adler-32 of all that was read. */
+    /** Returns the Adler-32 of everything read. */
     long checksum() {
         return in.getChecksum().getValue();
     }
@@ -72,12 +72,12 @@ final class JuteFileReader {
         return length == -1 ? null : bytes(length);
     }
 
-    /** Reads a string; "" in place of null. */
+    /** Reads a string, mapping null to "". */
     String string() throws IOException {
         return string(int32());
     }
 
-    /** @param length in bytes, -1 for null */
+    /** @param length the length in bytes, or -1 for null */
     String string(int length) throws IOException {
         return length == -1 ? "" : new String(bytes(length), StandardCharsets.UTF_8);
     }
@@ -101,7 +101,7 @@ final class JuteFileReader {
         if (length < 0 || length > FIELD_BYTES_MAX) {
             throw new DamagedFile("invalid field length " + length + " at offset " + (position - Integer.BYTES));
         }
-        byte[] bytes = in.readNBytes(length); // allocates more only if the bytes are there
+        byte[] bytes = in.readNBytes(length); // Allocates only as much as is actually available.
         advance(bytes.length, length);
         return bytes;
     }
@@ -113,7 +113,7 @@ final class JuteFileReader {
         }
     }
 
-    /** A file does not have the form in which ZooKeeper writes it. */
+    /** Thrown if a file is not in ZooKeeper's format. */
     static final class DamagedFile extends IOException {
         @Serial
         private static final long serialVersionUID = 1L;

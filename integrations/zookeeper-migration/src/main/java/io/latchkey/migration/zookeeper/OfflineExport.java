@@ -35,9 +35,9 @@ import java.util.zip.CheckedOutputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes a dataDir for ZooKeeper from the data of a Latchkey server that was stopped.
+ * Creates a ZooKeeper dataDir from the data of a stopped Latchkey server.
  *
- * @param progress is told how far the work is
+ * @param progress receives progress reports
  */
 public record OfflineExport(ProgressListener progress) {
     private static final String FOLDER = "version-2";
@@ -45,16 +45,16 @@ public record OfflineExport(ProgressListener progress) {
     /**
      * The result of an export.
      *
-     * @param mortal znodes with a time to live
+     * @param mortal the number of TTL znodes
      */
     public record Outcome(Path file, long zxid, int znodes, int sessions, int mortal) {}
 
     /**
      * Reads Latchkey's data and writes ZooKeeper's.
      *
-     * @param logDir where the server's journal is; null if in {@code dataDir}
-     * @param to ZooKeeper's dataDir; made if it is missing
-     * @throws IOException with a message that says what is wrong and what to do
+     * @param logDir the server's journal directory, or null if it is in {@code dataDir}
+     * @param to ZooKeeper's dataDir, which is created if it is missing
+     * @throws IOException with the reason and the fix
      */
     public Outcome run(Path dataDir, @Nullable Path logDir, Path to) throws IOException {
         Path folder = to.resolve(FOLDER);
@@ -93,18 +93,15 @@ public record OfflineExport(ProgressListener progress) {
         }
     }
 
-    /**
-     * Writes a tree of ours as a snapshot of ZooKeeper, in the form that it has since version 3.0. One writer for each
-     * tree.
-     */
+    /** Writes a tree as a ZooKeeper snapshot, in the format used since version 3.0. Each writer handles one tree. */
     private static final class ZooKeeperSnapshotWriter {
         private static final long DATABASE = -1;
         private static final long TTL_KIND = 0xffL << 56;
 
-        /** Our own nodes, for which ZooKeeper has no use. */
+        /** Latchkey's internal znodes, which ZooKeeper does not need. */
         private static final String OWN = "/latchkey";
 
-        /** Left out, since ZooKeeper writes the addresses of its own servers there. */
+        /** Omitted, because ZooKeeper writes its own servers' addresses there. */
         private static final String MEMBERS = "/zookeeper/config";
 
         private static final byte[] NO_BYTES = {};
@@ -120,12 +117,12 @@ public record OfflineExport(ProgressListener progress) {
             this.progress = progress;
         }
 
-        /** How many nodes were written. */
+        /** Returns the number of znodes written. */
         int nodeCount() {
             return nodes;
         }
 
-        /** How many of these nodes have a time to live. */
+        /** Returns the number of TTL znodes written. */
         int mortalCount() {
             return mortal;
         }
@@ -205,7 +202,7 @@ public record OfflineExport(ProgressListener progress) {
             }
         }
 
-        /** Writes fields in the form of ZooKeeper's files, and computes the checksum of all that was written. */
+        /** Writes fields in ZooKeeper's file format and checksums everything written. */
         private static final class FieldOutput {
             private static final int BUFFER_BYTES = 1 << 16;
 
@@ -247,7 +244,7 @@ public record OfflineExport(ProgressListener progress) {
                 }
             }
 
-            /** Adler-32 of all that was written. */
+            /** Returns the Adler-32 of everything written. */
             long checksum() throws IOException {
                 out.flush();
                 return summed.getChecksum().getValue();

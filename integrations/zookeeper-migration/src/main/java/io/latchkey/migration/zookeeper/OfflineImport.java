@@ -20,12 +20,12 @@ import java.util.Map;
 import java.util.zip.Adler32;
 import org.jspecify.annotations.Nullable;
 
-/** Makes the data directory of a Latchkey server from the files of a ZooKeeper server. */
+/** Creates a Latchkey server's data directory from a ZooKeeper server's files. */
 public final class OfflineImport {
     private final ProgressListener progress;
     private final List<String> notices = new ArrayList<>();
 
-    /** @param progress is told how far the work is */
+    /** @param progress receives progress reports */
     public OfflineImport(ProgressListener progress) {
         this.progress = progress;
     }
@@ -33,20 +33,19 @@ public final class OfflineImport {
     /**
      * The result of an import.
      *
-     * @param znodes the znodes of ZooKeeper, without those that Latchkey adds
-     * @param notices notices for people, in whole sentences
+     * @param znodes the number of ZooKeeper's znodes, excluding those that Latchkey adds
+     * @param notices complete sentences for the operator
      */
     public record Outcome(long zxid, int znodes, int sessions, int ephemerals, List<String> notices) {}
 
     /**
-     * Reads ZooKeeper's data and writes Latchkey's. It does not change ZooKeeper's files, and does not overwrite
-     * existing data.
+     * Reads ZooKeeper's data and writes Latchkey's. Never modifies ZooKeeper's files or overwrites existing data.
      *
-     * @param from ZooKeeper's dataDir, or the version-2 in it
-     * @param fromLogs its dataLogDir; may be the same
-     * @param to the data directory of the new server
-     * @param toLogs the directory for its journal; may be the same
-     * @throws IOException with a message that says what is wrong and what to do
+     * @param from ZooKeeper's dataDir, or its version-2 subdirectory
+     * @param fromLogs its dataLogDir, which may be the same
+     * @param to the new server's data directory
+     * @param toLogs its journal directory, which may be the same
+     * @throws IOException with the reason and the fix
      */
     public Outcome run(Path from, Path fromLogs, Path to, Path toLogs) throws IOException {
         ImportTarget target = new ImportTarget(to, toLogs);
@@ -57,18 +56,19 @@ public final class OfflineImport {
         progress.tell("writing " + to);
         long epoch = Math.max(Math.max(files.epoch(), Zxid.epoch(tree.zxid())), 1);
         long promised = RestoreMarker.epoch(epoch + RestoreMarker.EPOCHS_AHEAD, WallClock.nowMs());
-        target.write(RestoreMarker.of(tree), epoch, promised); // another Latchkey may have been here before
+        target.write(
+                RestoreMarker.of(tree), epoch, promised); // The data may have come from an earlier Latchkey cluster.
         return new Outcome(tree.zxid(), znodes, tree.sessions().size(), tree.ephemeralCount(), List.copyOf(notices));
     }
 
-    /** Reads the tree, and writes nothing. */
+    /** Reads the tree without writing anything. */
     DataTree read(Path from, Path fromLogs) throws IOException {
         return transfer(replay(ZooKeeperFiles.in(from, fromLogs)));
     }
 
     private DataTree transfer(ZooKeeperTree found) throws IOException {
         TreeConverter transfer = new TreeConverter(found, progress);
-        // a tree without any transaction would have no place in a history, so it gets the first zxid
+        // A tree without any transaction has no position in a history, so give it the first zxid.
         DataTree tree = transfer.run(Math.max(found.zxid(), Zxid.of(0, 1)));
         if (transfer.closedNodes() > 0) {
             notices.add("the ACLs of " + transfer.closedNodes()
@@ -77,7 +77,7 @@ public final class OfflineImport {
         return tree;
     }
 
-    /** The tree with which ZooKeeper would start. */
+    /** Returns the tree that ZooKeeper would start with. */
     private ZooKeeperTree replay(ZooKeeperFiles files) throws IOException {
         ZooKeeperTree tree = newestSound(files);
         long snapshot = tree == null ? Zxid.NONE : tree.zxid();
@@ -106,7 +106,7 @@ public final class OfflineImport {
         return replayed;
     }
 
-    /** Checks that the logs go as far as the snapshot, and lets later transactions have greater zxids in any case. */
+    /** Checks that the logs reach the snapshot, and ensures that later transactions get higher zxids either way. */
     private void checkComplete(ZooKeeperFiles files, ZooKeeperTree tree) {
         if (files.logs().isEmpty()) {
             notices.add(
@@ -141,8 +141,8 @@ public final class OfflineImport {
     }
 
     /**
-     * The logs that may have transactions after the snapshot. The last log that begins at or before the snapshot is one
-     * of them.
+     * Returns the logs that may contain transactions after the snapshot, including the last one that starts at or
+     * before it.
      */
     private static List<ZooKeeperFiles.Named> logsAfter(ZooKeeperFiles files, long snapshot) {
         List<ZooKeeperFiles.Named> logs = files.logs();
@@ -153,7 +153,7 @@ public final class OfflineImport {
         return logs.subList(first, logs.size());
     }
 
-    /** Checks that no log is missing, which ZooKeeper itself would not notice. */
+    /** Checks that no log is missing, which ZooKeeper itself would not detect. */
     private void checkFollows(long zxid, long last, boolean noSnapshot, ZooKeeperFiles.Named log) throws IOException {
         boolean first = Zxid.epoch(zxid) <= 1 && Zxid.counter(zxid) <= 1;
         if (noSnapshot && last == Zxid.NONE && !first) {
@@ -169,32 +169,32 @@ public final class OfflineImport {
     }
 
     /**
-     * One log file: a head, then transactions, each with a checksum before it and a {@code B} behind it, then zeros,
-     * since ZooKeeper makes its files longer in advance.
+     * One log file: a header, then transactions, each preceded by a checksum and followed by {@code B}, then zeros from
+     * preallocation.
      */
     private record ZooKeeperLog(ZooKeeperFiles.Named log, JuteFileReader in) {
         private static final int MAGIC = 0x5a4b_4c47; // "ZKLG"
         private static final int WHOLE = 'B';
 
-        /** The first transaction; null if there is none. */
+        /** Returns the first transaction, or null if there is none. */
         byte @Nullable [] first() throws IOException {
             try {
                 if (in.int32() != MAGIC) {
                     throw new DamagedFile(log.file() + " is not a ZooKeeper transaction log");
                 }
-                in.int32(); // a version that nobody checks
-                in.int64(); // number of the database
+                in.int32(); // A version, which ZooKeeper does not check.
+                in.int64(); // The database ID.
             } catch (EOFException e) {
-                return null; // ZooKeeper was stopped before it wrote anything
+                return null; // ZooKeeper stopped before it wrote anything.
             }
             return next();
         }
 
         /**
-         * The next transaction; null at the end. The last one may be incomplete. Then it was never acknowledged to
-         * anybody, and is left out, as with ZooKeeper.
+         * Returns the next transaction, or null at the end. As in ZooKeeper, an incomplete last transaction is skipped,
+         * because it was never acknowledged.
          *
-         * @throws DamagedFile naming the file and the place
+         * @throws DamagedFile with the file name and position
          */
         byte @Nullable [] next() throws IOException {
             long start = in.position();
@@ -218,7 +218,7 @@ public final class OfflineImport {
         }
     }
 
-    /** Decodes the transactions of ZooKeeper's log and applies them again. */
+    /** Decodes and replays the transactions of ZooKeeper's log. */
     private static final class TxnReplay {
         private static final int CREATE = 1;
         private static final int DELETE = 2;
@@ -244,10 +244,10 @@ public final class OfflineImport {
             this.tree = tree;
         }
 
-        /** The fields that all parts of a transaction share. */
+        /** The header shared by all parts of a transaction. */
         private record Head(long session, long zxid, long timeMs) {}
 
-        /** The zxid of a transaction. */
+        /** Returns the zxid of a transaction. */
         static long zxid(byte[] txn) throws IOException {
             JuteFileReader in = new JuteFileReader(txn);
             in.int64();
@@ -255,11 +255,11 @@ public final class OfflineImport {
             return in.int64();
         }
 
-        /** @throws DamagedFile if ZooKeeper 3.4 to 3.9 has no such transaction */
+        /** @throws DamagedFile if the transaction type does not exist in ZooKeeper 3.4 to 3.9 */
         void apply(byte[] txn) throws IOException {
             JuteFileReader in = new JuteFileReader(txn);
             long session = in.int64();
-            in.int32(); // the number that the client gave to the request
+            in.int32(); // The client's xid.
             Head head = new Head(session, in.int64(), in.int64());
             int type = in.int32();
             switch (type) {
@@ -281,7 +281,7 @@ public final class OfflineImport {
                 parts.add(new JuteFileReader(part == null ? new byte[0] : part));
             }
             if (types.contains(ERROR)) {
-                return; // the whole transaction was refused
+                return; // The whole transaction was rejected.
             }
             for (int i = 0; i < types.size(); i++) {
                 applyOne(head, types.get(i), parts.get(i));
@@ -296,7 +296,7 @@ public final class OfflineImport {
                     tree.setData(in.string(), in.buffer(), in.int32(), head.zxid, head.timeMs);
                 case SET_ACL -> tree.setAcl(in.string(), acl(in), in.int32());
                 case CHECK, ERROR -> {
-                    // this kind changed nothing
+                    // This type changes nothing.
                 }
                 default ->
                     throw new DamagedFile("transaction 0x" + Long.toHexString(head.zxid) + " has type " + type
@@ -310,21 +310,21 @@ public final class OfflineImport {
             List<Acl> acl = acl(in);
             boolean ephemeral = (type == CREATE || type == CREATE_2) && in.bool();
             int parentCversion =
-                    in.left() < Integer.BYTES ? -1 : in.int32(); // versions before 3.4 don't write this field
+                    in.left() < Integer.BYTES ? -1 : in.int32(); // Versions before 3.4 do not write this field.
             long owner = type == CREATE_CONTAINER
                     ? ZooKeeperNode.CONTAINER
                     : type == CREATE_TTL ? TTL_KIND | in.int64() : ephemeral ? head.session : 0;
             tree.create(path, ZooKeeperNode.created(data, acl, owner, head.zxid, head.timeMs), parentCversion);
         }
 
-        /** Uses the same list for nodes with the same ACL, since many nodes have the same one. */
+        /** Interns the ACL, because many znodes share the same one. */
         private List<Acl> acl(JuteFileReader in) throws IOException {
             List<Acl> acl = in.acl();
             List<Acl> known = acl.equals(Acl.OPEN) ? Acl.OPEN : acls.putIfAbsent(acl, acl);
             return known == null ? acl : known;
         }
 
-        /** Versions before 3.6 don't write these paths. In their place there may be a digest, which has no paths. */
+        /** Versions before 3.6 do not write these paths. A digest, which has no paths, may appear instead. */
         private static List<String> paths(JuteFileReader in) throws IOException {
             List<String> paths = new ArrayList<>();
             int count = in.left() < Integer.BYTES ? 0 : in.int32();

@@ -20,15 +20,15 @@ import java.util.Objects;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
-/** Turns a tree of ZooKeeper into a tree of ours. The old tree can't be used afterwards. */
+/** Converts a ZooKeeper tree to a Latchkey tree, consuming the source. */
 final class TreeConverter {
-    /** The node that our server keeps for itself. */
+    /** The znode that Latchkey reserves for itself. */
     private static final String RESERVED = "latchkey";
 
-    /** An ACL with an id that nobody can prove, so that only the super user may use the node. */
+    /** An ACL with an ID that no client can authenticate as, so that only the super user has access. */
     private static final List<Acl> CLOSED = List.of(new Acl(Acl.ALL, new Id("digest", "lost-acl:")));
 
-    /** ZooKeeper computes the passwords of sessions from their ids and this number. */
+    /** ZooKeeper derives session passwords from the session ID and this number. */
     private static final long PASSWORD_SEED = 0xb341_5c00L;
 
     private static final int PASSWORD_BYTES = 16;
@@ -43,14 +43,14 @@ final class TreeConverter {
         this.progress = progress;
     }
 
-    /** How many nodes had an ACL that was in no file. */
+    /** Returns the number of znodes whose ACL was missing from all files. */
     int closedNodes() {
         return closed;
     }
 
     /**
      * @param zxid the zxid of the tree
-     * @throws IOException if there is a node that our tree can't have
+     * @throws IOException if a znode cannot be represented in Latchkey's tree
      */
     DataTree run(long zxid) throws IOException {
         ZooKeeperNode root = from.root;
@@ -72,10 +72,7 @@ final class TreeConverter {
         }
     }
 
-    /**
-     * Adds the nodes that each of our trees has, where they are missing. The addresses of ZooKeeper's servers are not
-     * kept.
-     */
+    /** Adds any missing built-in znodes. The addresses of ZooKeeper's servers are dropped. */
     private static void addBuiltInNodes(ZooKeeperNode at, ZNode ours) {
         for (String name : ours.childNames()) {
             ZNode wanted = Objects.requireNonNull(ours.child(name));
@@ -88,7 +85,7 @@ final class TreeConverter {
         }
     }
 
-    /** @param names of those children that are still to be loaded */
+    /** @param names the children that remain to be loaded */
     private record Siblings(ZooKeeperNode parent, Iterator<String> names) {
         static Siblings of(ZooKeeperNode parent) {
             List<String> names = parent.childNames().stream().sorted().toList();
@@ -107,7 +104,7 @@ final class TreeConverter {
                 continue;
             }
             String name = siblings.names.next();
-            // removed at once, so that both trees together need little more memory than one
+            // Remove it immediately, so that both trees together need little more memory than one.
             ZooKeeperNode node = Objects.requireNonNull(siblings.parent.remove(name));
             loader.node(name, view(node));
             progress.count("made", ++done);

@@ -16,9 +16,9 @@ import java.util.regex.Pattern;
 /**
  * The snapshots and logs of one ZooKeeper server.
  *
- * @param snapshots the newest first
- * @param logs the oldest first
- * @param epoch the last epoch in which the server took part; 0 if the files don't say
+ * @param snapshots the snapshots, newest first
+ * @param logs the logs, oldest first
+ * @param epoch the last epoch in which the server took part, or 0 if unknown
  */
 record ZooKeeperFiles(List<Named> snapshots, List<Named> logs, long epoch) {
     private static final String FOLDER = "version-2";
@@ -26,16 +26,16 @@ record ZooKeeperFiles(List<Named> snapshots, List<Named> logs, long epoch) {
     private static final Pattern LOG = Pattern.compile("log\\.([0-9a-f]{1,16})()");
 
     /**
-     * A file whose name says where it begins.
+     * A file and the zxid in its name.
      *
-     * @param zxid a snapshot has everything up to it; a log begins with it
+     * @param zxid the zxid that a snapshot is complete up to, or that a log starts with
      */
     record Named(Path file, long zxid) {}
 
     /**
-     * @param dataDir ZooKeeper's dataDir, or the version-2 in it
-     * @param logDir its dataLogDir, the same way; may be the same
-     * @throws IOException if there are no files; the message says so
+     * @param dataDir ZooKeeper's dataDir, or its version-2 subdirectory
+     * @param logDir its dataLogDir in either form, which may be the same
+     * @throws IOException if there are no files
      */
     static ZooKeeperFiles in(Path dataDir, Path logDir) throws IOException {
         Path data = folder(dataDir);

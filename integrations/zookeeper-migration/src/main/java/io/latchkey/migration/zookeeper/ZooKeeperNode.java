@@ -7,14 +7,14 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** A znode in the form of ZooKeeper's files: one number tells its session, or its kind. */
+/** A znode as stored in ZooKeeper's files, where one number encodes either its session or its kind. */
 final class ZooKeeperNode {
-    /** Stands in place of the session, and marks a container. */
+    /** The owner value that marks a container. */
     static final long CONTAINER = Long.MIN_VALUE;
 
     byte @Nullable [] data;
 
-    /** Null if the snapshot refers to an ACL that it does not have. Then the log should have it. */
+    /** Null if the snapshot refers to an ACL that it does not contain, in which case the log should have it. */
     @Nullable
     List<Acl> acl;
 
@@ -25,7 +25,7 @@ final class ZooKeeperNode {
     long ctime;
     long mtime;
     int version;
-    /** How many children were ever made here. Clients are told another number by the same name. */
+    /** The number of children ever created. Clients see a different number under the same name. */
     int cversion;
 
     int aversion;
@@ -37,7 +37,7 @@ final class ZooKeeperNode {
         this.acl = acl;
     }
 
-    /** A node that a transaction makes. */
+    /** Returns a znode created by a transaction. */
     static ZooKeeperNode created(byte @Nullable [] data, List<Acl> acl, long owner, long zxid, long timeMs) {
         ZooKeeperNode node = new ZooKeeperNode(data, acl);
         node.owner = owner;
@@ -70,7 +70,7 @@ final class ZooKeeperNode {
         return children == null ? Set.of() : children.keySet();
     }
 
-    /** A child was made here. If the tree has this change already, nothing changes. */
+    /** Records the creation of a child. Has no effect if the tree already contains this change. */
     void onChildMade(int newCversion, long zxid) {
         int next = newCversion == -1 ? cversion + 1 : newCversion;
         if (next > cversion) {

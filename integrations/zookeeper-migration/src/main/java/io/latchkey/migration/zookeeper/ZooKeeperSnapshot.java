@@ -22,17 +22,17 @@ import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
 
 /**
- * One snapshot file: a head, the sessions, the ACLs with numbers, the nodes with their paths, a checksum. Newer
- * versions write a digest behind that, which is not needed.
+ * Reads a snapshot file: a header, the sessions, the numbered ACLs, the znodes with their paths, and a checksum. Newer
+ * versions append a digest, which is ignored.
  */
 final class ZooKeeperSnapshot {
     static final int MAGIC = 0x5a4b_534e; // "ZKSN"
     static final int VERSION = 2;
 
-    /** Stands in place of the number of an ACL: everybody may do everything. */
+    /** The ACL number that denotes an open ACL. */
     static final long OPEN_ACL = -1;
 
-    /** Stands in place of the next node's path, and marks the end. */
+    /** The path that marks the end of the znodes. */
     static final String END = "/";
 
     private final JuteFileReader in;
@@ -45,7 +45,7 @@ final class ZooKeeperSnapshot {
         acls.put(OPEN_ACL, Acl.OPEN);
     }
 
-    /** @throws DamagedFile if the file is incomplete or damaged */
+    /** @throws DamagedFile if the file is truncated or corrupt */
     static ZooKeeperTree read(ZooKeeperFiles.Named snapshot, ProgressListener progress) throws IOException {
         try (InputStream stream = open(snapshot.file())) {
             return new ZooKeeperSnapshot(new JuteFileReader(stream), progress).read(snapshot.zxid());
@@ -79,7 +79,7 @@ final class ZooKeeperSnapshot {
             throw new DamagedFile(
                     "unsupported snapshot format " + version + "; only format " + VERSION + " is supported");
         }
-        in.int64(); // number of the database, always the same
+        in.int64(); // The database ID, which is constant.
         Map<Long, Integer> sessions = new HashMap<>();
         for (int left = in.int32(); left > 0; left--) {
             sessions.put(in.int64(), in.int32());
@@ -127,15 +127,15 @@ final class ZooKeeperSnapshot {
     }
 
     /**
-     * Decompresses what the library snappy-java writes, which ZooKeeper uses: a head, then blocks with their lengths.
-     * This is not the framed format of Snappy itself.
+     * Decompresses the stream format of snappy-java, which ZooKeeper uses: a header followed by length-prefixed blocks.
+     * This is not Snappy's own framing format.
      */
     private static final class SnappyInput extends InputStream {
         private static final byte[] MAGIC = {(byte) 0x82, 'S', 'N', 'A', 'P', 'P', 'Y', 0};
         private static final int VERSIONS_BYTES = 8;
 
         /**
-         * The library makes blocks of 32 KiB, which are hardly longer when compressed. A much longer one is damaged.
+         * The library writes 32 KiB blocks, which grow only slightly when compressed. A much larger block is corrupt.
          */
         private static final int BLOCK_BYTES_MAX = 64 << 20;
 
@@ -143,7 +143,7 @@ final class ZooKeeperSnapshot {
         private final Snappy snappy = new Snappy();
         private final ByteBuf block = Unpooled.buffer();
 
-        /** @throws DamagedFile if it does not begin as such a file does */
+        /** @throws DamagedFile if the header is invalid */
         SnappyInput(InputStream in) throws IOException {
             this.in = new DataInputStream(in);
             byte[] head = in.readNBytes(MAGIC.length + VERSIONS_BYTES);
@@ -171,7 +171,7 @@ final class ZooKeeperSnapshot {
             return count;
         }
 
-        /** Reads the next block. False at the end. */
+        /** Reads the next block. Returns false at the end. */
         private boolean fill() throws IOException {
             while (!block.isReadable()) {
                 int first = in.read();

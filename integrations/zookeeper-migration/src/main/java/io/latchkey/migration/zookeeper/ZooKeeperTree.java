@@ -11,9 +11,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The tree as ZooKeeper has it while it starts, with sessions. A snapshot does not show the tree of one moment: nodes
- * that were written later may already have changes that the log has too. So changes are replayed as ZooKeeper does it:
- * a change that does not fit was done before, and is left out.
+ * The tree and sessions as ZooKeeper rebuilds them at startup. Snapshots are fuzzy: znodes written later may already
+ * contain changes that are also in the log. As in ZooKeeper, a replayed change that does not fit is assumed to have
+ * been applied and is skipped.
  */
 final class ZooKeeperTree {
     private static final int TTL_KIND = 0xff;
@@ -22,7 +22,7 @@ final class ZooKeeperTree {
 
     final ZooKeeperNode root;
 
-    /** The timeouts of the sessions, in ms. */
+    /** The session timeouts, in milliseconds. */
     final Map<Long, Integer> sessions = new HashMap<>();
 
     private final Map<Long, Set<String>> ephemerals = new HashMap<>();
@@ -30,13 +30,13 @@ final class ZooKeeperTree {
     private long zxid;
     private long newestChange;
 
-    /** @param zxid the snapshot has at least everything up to it */
+    /** @param zxid the zxid up to which the snapshot is complete */
     ZooKeeperTree(ZooKeeperNode root, long zxid) {
         this.root = root;
         this.zxid = zxid;
     }
 
-    /** The tree of a new ensemble, before its first transaction. */
+    /** Returns the tree of a new ensemble, before its first transaction. */
     static ZooKeeperTree empty() {
         ZooKeeperTree tree = new ZooKeeperTree(new ZooKeeperNode(new byte[0], Acl.OPEN), 0);
         tree.restore("/zookeeper", new ZooKeeperNode(new byte[0], Acl.OPEN));
@@ -48,12 +48,12 @@ final class ZooKeeperTree {
         return nodes;
     }
 
-    /** The zxid of the last transaction. */
+    /** Returns the zxid of the last transaction. */
     long zxid() {
         return zxid;
     }
 
-    /** The zxid of the newest change that the snapshot shows. It may be later than the snapshot's own. */
+    /** Returns the zxid of the newest change in the snapshot, which may be later than the snapshot's own. */
     long newestChange() {
         return newestChange;
     }
@@ -82,7 +82,7 @@ final class ZooKeeperTree {
         return path.substring(path.lastIndexOf('/') + 1);
     }
 
-    /** Adds a node of a snapshot. False if its parent is missing. */
+    /** Adds a znode from a snapshot. Returns false if its parent is missing. */
     boolean restore(String path, ZooKeeperNode node) {
         ZooKeeperNode parent = parent(path);
         if (parent == null) {
@@ -107,7 +107,7 @@ final class ZooKeeperTree {
         sessions.put(id, timeoutMs);
     }
 
-    /** @param paths its ephemerals, as far as the log has them */
+    /** @param paths the session's ephemeral znodes, where the log lists them */
     void closeSession(long id, List<String> paths, long atZxid) {
         sessions.remove(id);
         Set<String> own = ephemerals.remove(id);
@@ -116,7 +116,7 @@ final class ZooKeeperTree {
         all.forEach(path -> delete(path, atZxid));
     }
 
-    /** @param parentCversion the new child version of the parent; -1 to count it up by one */
+    /** @param parentCversion the parent's new child version, or -1 to increment it */
     void create(String path, ZooKeeperNode node, int parentCversion) {
         ZooKeeperNode parent = parent(path);
         if (parent == null) {
@@ -165,10 +165,7 @@ final class ZooKeeperTree {
         }
     }
 
-    /**
-     * To be called when everything is replayed. Deletes ephemerals whose sessions have ended, as ZooKeeper does at its
-     * start.
-     */
+    /** Deletes the ephemeral znodes of ended sessions, as ZooKeeper does at startup. Call after the replay. */
     void removeOrphans() {
         Collection<Long> owners = new ArrayList<>(ephemerals.keySet());
         for (long owner : owners) {
@@ -179,8 +176,8 @@ final class ZooKeeperTree {
     }
 
     /**
-     * The time to live of a node that has this number in place of a session; 0 if it has none. The id of a real session
-     * differs: it has the time of its opening where this number has zeros.
+     * Returns the TTL encoded in an owner value, or 0 if there is none. A real session ID differs, because it has its
+     * creation time where this value has zeros.
      */
     long timeToLiveMs(long owner) {
         int kind = (int) (owner >>> 56);

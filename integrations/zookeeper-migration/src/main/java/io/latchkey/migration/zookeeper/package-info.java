@@ -1,8 +1,8 @@
 /**
- * Data of Apache ZooKeeper. {@link ZooKeeperFiles} finds its snapshots and logs, {@link ZooKeeperTree} is the tree as
- * ZooKeeper has it while its log is replayed, {@link TreeConverter} makes a {@code DataTree} of it.
- * {@link OfflineImport} and {@link OfflineExport} put these together. Nothing here needs ZooKeeper's own code. One
- * thread at a time.
+ * Import and export of Apache ZooKeeper's data. {@link ZooKeeperFiles} finds its snapshots and logs, {@link
+ * ZooKeeperTree} replays them as ZooKeeper does, and {@link TreeConverter} converts the result to a {@code DataTree}.
+ * {@link OfflineImport} and {@link OfflineExport} are the entry points. Nothing here depends on ZooKeeper's code. Not
+ * thread-safe.
  */
 @NullMarked
 package io.latchkey.migration.zookeeper;

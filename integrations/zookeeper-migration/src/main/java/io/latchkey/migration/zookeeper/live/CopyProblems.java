@@ -4,14 +4,14 @@ import io.latchkey.client.internal.session.ResultCode;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Nodes that could not be copied, and what to do about it. */
+/** The znodes that could not be copied, with advice. */
 final class CopyProblems {
     private static final int SHOWN_MAX = 10;
 
     private final Map<String, Refusal> refusals = new LinkedHashMap<>();
     private boolean told;
 
-    /** Who has refused what. */
+    /** A rejection and the cluster that returned it. */
     record Refusal(EnsembleConnection where, ResultCode code) {
         private String describe(String path) {
             return where.name + " rejected " + path + " (" + code + ")";
@@ -37,12 +37,12 @@ final class CopyProblems {
         return !refusals.isEmpty();
     }
 
-    /** Whether nobody has been told since the last {@link #take}. */
+    /** Returns whether the problems have not been reported since the last {@link #take}. */
     boolean isNews() {
         return any() && !told;
     }
 
-    /** The list for people. */
+    /** Formats the problems for the operator. */
     String tell() {
         told = true;
         StringBuilder text = new StringBuilder();
@@ -55,7 +55,7 @@ final class CopyProblems {
         return text + (more > 0 ? "; and " + more + " more" : "");
     }
 
-    /** All refusals by path, to try these nodes again. Afterwards there are none. */
+    /** Removes and returns all rejections by path, so that those znodes can be retried. */
     Map<String, Refusal> take() {
         Map<String, Refusal> all = new LinkedHashMap<>(refusals);
         refusals.clear();

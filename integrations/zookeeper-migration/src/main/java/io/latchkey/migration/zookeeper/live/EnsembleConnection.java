@@ -22,8 +22,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One of the two ensembles, as the copying thread sees it. Its requests are done in their order, and wait for a
- * connection as long as it takes. The client's own way to connect would end after a time without saying what it waits
+ * The copying thread's connection to one of the two clusters. Requests run in order and wait indefinitely for a
+ * connection. The client's own connect method is not used, because it times out without reporting what it is waiting
  * for.
  */
 final class EnsembleConnection implements AutoCloseable {
@@ -32,7 +32,7 @@ final class EnsembleConnection implements AutoCloseable {
     private static final long LOOP_STOP_MILLIS = 2_000;
     private static final Duration FOR_EVER = Duration.ofDays(10_000);
 
-    /** The name, for messages. */
+    /** The display name. */
     final String name;
 
     private final ClientOptions options;
@@ -43,7 +43,7 @@ final class EnsembleConnection implements AutoCloseable {
     private volatile boolean refused;
     private int open;
 
-    /** Begins to connect. */
+    /** Starts connecting. */
     EnsembleConnection(String name, ClientOptions options, TaskQueue tasks) {
         this.name = name;
         this.options = options;
@@ -60,48 +60,48 @@ final class EnsembleConnection implements AutoCloseable {
         untried = session.lastTrouble();
         loop.execute(() -> {
             session.start();
-            // it waits for a connection, and is given back only if servers refuse the sign-in
+            // This request waits for a connection, and fails only if the servers reject the credentials.
             session.submit(ZkRequest.sync("/"), null, outcome -> refused = outcome.code() == ResultCode.UNAVAILABLE);
         });
     }
 
-    /** The name and the addresses, for messages. */
+    /** Returns the name and addresses, for messages. */
     String place() {
         return name + " at " + options.servers().servers();
     }
 
-    /** Whether there is a connection. */
+    /** Returns whether there is a connection. */
     boolean connected() {
         return session.state() == ConnectionState.CONNECTED;
     }
 
-    /** Whether its servers have refused the sign-in before there was any connection. */
+    /** Returns whether the servers rejected the credentials before any connection was established. */
     boolean refused() {
         return refused;
     }
 
-    /** Why there is no connection. */
+    /** Returns why there is no connection. */
     String trouble() {
         String trouble = session.lastTrouble();
         return trouble.equals(untried) ? "no response yet" : trouble;
     }
 
-    /** How long to wait for the first connection. */
+    /** Returns how long to wait for the first connection. */
     Duration patience() {
         return options.connectTimeout();
     }
 
-    /** Whether this client has signed in, so that the servers know whom they refuse. */
+    /** Returns whether this client authenticates, so that the servers know its identity. */
     boolean provesName() {
         return options.signIn() != null;
     }
 
-    /** How many answers are still missing. */
+    /** Returns the number of outstanding requests. */
     int open() {
         return open;
     }
 
-    /** Sends a request again until there is an answer, over any number of connections. */
+    /** Sends a request, retrying across connections until there is a response. */
     <R> void ask(ZkRequest<R> request, Consumer<RequestResult<R>> then) {
         open++;
         Consumer<RequestResult<R>> answered = outcome -> tasks.add(() -> {
@@ -121,12 +121,15 @@ final class EnsembleConnection implements AutoCloseable {
         });
     }
 
-    /** A watcher that passes changes to the copying thread. */
+    /** Returns a watcher that passes changes to the copying thread. */
     Watcher watcher(Consumer<String> changedPath) {
         return event -> tasks.add(() -> changedPath.accept(event.path()));
     }
 
-    /** Sets what to do after each connection from now on, and before when the session with its watches has ended. */
+    /**
+     * Sets the action to run after each later connection, and the one to run before it if the session and its watches
+     * have expired.
+     */
     void onState(Runnable connected, Runnable expired) {
         loop.execute(() -> session.addListener((state, about) -> {
             if (state == ConnectionState.CONNECTED) {
@@ -137,7 +140,7 @@ final class EnsembleConnection implements AutoCloseable {
         }));
     }
 
-    /** Ends the session, and waits a moment for the server to know. */
+    /** Closes the session and waits briefly for confirmation. */
     @Override
     public void close() {
         CountDownLatch closed = new CountDownLatch(1);
@@ -152,8 +155,8 @@ final class EnsembleConnection implements AutoCloseable {
     }
 
     /**
-     * The tasks of the copying thread. Any thread may add some. There are never more answers here than requests under
-     * way. Events may come in any number, but each costs less here than it costs the server.
+     * The copying thread's task queue. Any thread may add tasks. It never holds more responses than there are requests
+     * in flight. Events are unbounded, but each costs less here than on the server.
      */
     static final class TaskQueue {
         private static final long LOOK_MS = 200;
@@ -161,7 +164,7 @@ final class EnsembleConnection implements AutoCloseable {
         private final BlockingQueue<Runnable> queue = new LinkedBlockingQueue<>();
         private final List<Runnable> checks = new ArrayList<>();
 
-        /** Adds what to do now and then while the copying thread waits; it must be quick. */
+        /** Adds a quick check to run periodically while the copying thread waits. */
         void meanwhile(Runnable check) {
             checks.add(check);
         }
@@ -170,7 +173,7 @@ final class EnsembleConnection implements AutoCloseable {
             queue.add(task);
         }
 
-        /** Runs tasks until the condition is true. Checks it after each task, and now and then if there is none. */
+        /** Runs tasks until the condition holds, checking it after each task and periodically while idle. */
         void until(BooleanSupplier done) throws InterruptedException {
             while (!done.getAsBoolean()) {
                 checks.forEach(Runnable::run);

@@ -23,11 +23,13 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Moves applications from a running ensemble to another one: copies the tree, follows its changes, and checks at the
- * switch that both are the same.
+ * Migrates applications from one running cluster to another. Copies the tree, replicates its changes, and verifies at
+ * the cutover that both are identical.
  */
 public final class LiveImport implements AutoCloseable {
-    /** How often everything is compared at the switch, at most. If applications still write, this would never end. */
+    /**
+     * The maximum number of full comparisons at the cutover, which would never converge while applications still write.
+     */
     private static final int SWEEPS_MAX = 4;
 
     private static final int STEP = 100_000;
@@ -49,13 +51,13 @@ public final class LiveImport implements AutoCloseable {
     /**
      * What to copy, and how.
      *
-     * @param resume the target may have data already; it is made the same as the source
-     * @param once switch as soon as all is copied
-     * @param eachNode watch each node by itself, as with a ZooKeeper before 3.6
+     * @param resume whether the target may already have data, which is then made to match the source
+     * @param once whether to cut over as soon as everything is copied
+     * @param eachNode whether to watch each znode individually, as required before ZooKeeper 3.6
      */
     public record Plan(ClientOptions source, ClientOptions target, boolean resume, boolean once, boolean eachNode) {}
 
-    /** The copy can't be made as it was asked for. */
+    /** Thrown if the copy cannot be performed as requested. */
     public static final class Refused extends Exception {
         private static final long serialVersionUID = 1L;
 
@@ -65,10 +67,10 @@ public final class LiveImport implements AutoCloseable {
     }
 
     /**
-     * Begins to connect to both.
+     * Starts connecting to both clusters.
      *
-     * @param say tells the operator
-     * @param switchWanted whether the operator wants to switch now; is called often
+     * @param say receives messages for the operator
+     * @param switchWanted returns whether the operator wants to cut over now; called frequently
      */
     public LiveImport(Plan plan, Consumer<String> say, BooleanSupplier switchWanted) {
         this.plan = plan;
@@ -84,10 +86,10 @@ public final class LiveImport implements AutoCloseable {
     }
 
     /**
-     * Copies and follows until the switch. Returns how many znodes both have, when nothing is missing.
+     * Copies and replicates until the cutover, and returns the number of znodes once both sides match.
      *
-     * @throws ServiceUnavailableException if one of them can't be connected to within the connect timeout of its
-     *     options; later, an ensemble that does not answer is waited for
+     * @throws ServiceUnavailableException if a cluster is unreachable within its connect timeout; after that, an
+     *     unresponsive cluster is waited for
      */
     public int run() throws InterruptedException, Refused {
         awaitConnection(source);
@@ -156,21 +158,21 @@ public final class LiveImport implements AutoCloseable {
         return mirror.copied.size();
     }
 
-    /** The last transaction of the source when everything was compared. */
+    /** Returns the source's last zxid at the time of the full comparison. */
     public long zxid() {
         return zxid;
     }
 
-    /** How many ephemerals the source has, as far as is known. */
+    /** Returns the known number of ephemeral znodes in the source. */
     public int ephemerals() {
         return mirror.ephemeralCount();
     }
 
-    /** Whether there was nothing left to copy when everything was compared. */
+    /** Returns whether a full comparison found nothing left to copy. */
     private boolean isSame() throws InterruptedException, Refused {
         for (int i = 0; i < SWEEPS_MAX; i++) {
             watchAgain();
-            // the events of all earlier transactions have come when this is answered
+            // Once the sync completes, the events of all earlier transactions have arrived.
             zxid = answer(source, ZkRequest.sync("/")).zxid();
             tasks.until(mirror::idle);
             long before = mirror.writes();
@@ -217,7 +219,7 @@ public final class LiveImport implements AutoCloseable {
         return listing.get().names();
     }
 
-    /** To be called before anything is read, so that no change is missed. */
+    /** Must be called before anything is read, so that no change is missed. */
     private void watch() throws InterruptedException {
         boolean whole = !plan.eachNode()
                 && answer(source, ZkRequest.watchTree("/", source.watcher(mirror::changed)))
@@ -229,7 +231,7 @@ public final class LiveImport implements AutoCloseable {
         }
     }
 
-    /** The watches ended with their session, if that has expired in a long outage. */
+    /** Restores the watches after the session has expired in a long outage. */
     private void watchAgain() throws InterruptedException {
         if (unwatched) {
             unwatched = false;
@@ -251,14 +253,17 @@ public final class LiveImport implements AutoCloseable {
     }
 
     /**
-     * Makes sure that the next sequential child on the target gets a greater number than the children that are there.
-     * The number is how many children were ever made, so the missing ones are made and deleted.
+     * Ensures that the target's next sequential child gets a higher number than the existing ones. The number counts
+     * all children ever created, so the difference is made up by creating and deleting children.
      */
     private record SequenceCounters(TreeReplicator mirror, TaskQueue tasks) {
-        /** The greatest difference that is made up if there are children with numbers. */
+        /** The largest difference to make up if there are numbered children. */
         private static final int RAISED_MAX = 10_000_000;
 
-        /** The same if there are none. A lower number would do no harm then, but to raise it costs next to nothing. */
+        /**
+         * The largest difference to make up if there are none. A lower number would be harmless, but raising it is
+         * cheap.
+         */
         private static final int RAISED_FOR_NOTHING_MAX = 1_000;
 
         private static final int PAIRS = 250;
@@ -300,19 +305,18 @@ public final class LiveImport implements AutoCloseable {
     }
 
     /**
-     * Compares all copied nodes on both sides, and copies those again that differ. So it also finds changes that no
-     * event has reported.
+     * Compares all copied znodes on both sides and recopies those that differ, which also catches changes that no event
+     * reported.
      *
-     * @param cleaning whether to delete nodes that an earlier copy has left on the target, and that the source does not
-     *     have any more
+     * @param cleaning whether to delete znodes left on the target by an earlier copy that the source no longer has
      */
     private record Sweep(TreeReplicator mirror, TaskQueue tasks, boolean cleaning) {
         private static final int OPEN_MAX = 2_000;
 
         /**
-         * Returns when everything was compared, and all differences are copied. What was refused before is tried again.
+         * Blocks until everything is compared and all differences are copied. Previously rejected znodes are retried.
          *
-         * @return how far the counters of sequential children are behind
+         * @return how far each sequence counter is behind
          */
         Map<String, Integer> run() throws InterruptedException {
             Map<String, Integer> behind = new HashMap<>();
@@ -340,7 +344,7 @@ public final class LiveImport implements AutoCloseable {
                 Map<String, Integer> behind) {
             TreeReplicator.Copied copied = mirror.copied.get(path);
             if (copied == null) {
-                return; // the node has gone meanwhile
+                return; // The znode was deleted concurrently.
             }
             if (theirs.code() != ResultCode.OK || !copied.equals(TreeReplicator.Copied.of(theirs.get()))) {
                 mirror.changed(path);
@@ -363,7 +367,7 @@ public final class LiveImport implements AutoCloseable {
                     && ours.get().dataLength() != theirs.dataLength();
         }
 
-        /** Deletes the children of a node that were not copied. */
+        /** Deletes the children that were not copied. */
         private void removeLeftovers(String path) {
             mirror.target.ask(TreeCopyRequest.readListing(path, null), listing -> {
                 if (listing.code() == ResultCode.OK) {

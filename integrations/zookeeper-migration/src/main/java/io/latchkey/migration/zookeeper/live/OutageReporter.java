@@ -3,7 +3,7 @@ package io.latchkey.migration.zookeeper.live;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** Tells the operator that an ensemble does not answer: for how long, why, and what can be done. */
+/** Reports an unresponsive cluster to the operator, with the duration, the cause and advice. */
 final class OutageReporter {
     private static final long FIRST_SECONDS = 3;
     private static final long PAUSE_SECONDS_MAX = 60;
@@ -11,7 +11,7 @@ final class OutageReporter {
     private final EnsembleConnection remote;
     private final Consumer<String> say;
     private long beginNanos;
-    /** When to tell next; 0 while there is a connection. */
+    /** The time of the next report, or 0 while connected. */
     private long nextSeconds;
 
     OutageReporter(EnsembleConnection remote, Consumer<String> say) {
@@ -19,7 +19,7 @@ final class OutageReporter {
         this.say = say;
     }
 
-    /** To be called again and again. */
+    /** Call periodically. */
     void look() {
         if (remote.connected()) {
             if (nextSeconds > FIRST_SECONDS) {

@@ -20,14 +20,14 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes each node of the target the same as the source's, whenever it may have changed. If nodes come and go meanwhile,
- * it reads them again. Ephemerals are left out, since they belong to sessions of the source.
+ * Copies each znode from the source to the target whenever it may have changed, rereading znodes that are created or
+ * deleted concurrently. Ephemeral znodes are skipped, because they belong to the source's sessions.
  */
 final class TreeReplicator {
-    /** How many nodes are read at the same time. */
+    /** The number of znodes read concurrently. */
     private static final int BUSY_MAX = 500;
 
-    /** If more writes than this wait for the target's answer, no more nodes are read. */
+    /** Reading pauses while more writes than this are outstanding on the target. */
     private static final int WRITES_OPEN_MAX = 2_000;
 
     private static final Copied UNKNOWN = new Copied(-1, -1, -1, -1);
@@ -44,7 +44,7 @@ final class TreeReplicator {
     private @Nullable Watcher oneShot;
     private long writes;
 
-    /** The Stat of a node when it was copied. */
+    /** The Stat of a znode when it was copied. */
     record Copied(long czxid, long mzxid, long pzxid, int aversion) {
         static Copied of(WholeStat stat) {
             return new Copied(stat.czxid(), stat.mzxid(), stat.pzxid(), stat.aversion());
@@ -57,14 +57,15 @@ final class TreeReplicator {
         this.problems = problems;
     }
 
-    /** For a source that can't watch a whole tree: watches each node by itself, also those that are copied already. */
+    /** Watches every znode individually, including those already copied, for a source without recursive watches. */
     void watchEachNode() {
         oneShot = source.watcher(this::changed);
-        copied.replaceAll((path, was) -> new Copied(was.czxid(), was.mzxid(), -1, was.aversion())); // list it again
+        copied.replaceAll((path, was) ->
+                new Copied(was.czxid(), was.mzxid(), -1, was.aversion())); // Force the children to be listed again.
         List.copyOf(copied.keySet()).forEach(this::changed);
     }
 
-    /** Names of the copied children. */
+    /** Returns the names of the copied children. */
     Set<String> childrenOf(String path) {
         return children.getOrDefault(path, Set.of());
     }
@@ -73,12 +74,12 @@ final class TreeReplicator {
         return ephemerals.size();
     }
 
-    /** How often the target was changed. */
+    /** Returns the number of writes to the target. */
     long writes() {
         return writes;
     }
 
-    /** Whether all known changes are copied. */
+    /** Returns whether all known changes have been copied. */
     boolean idle() {
         return changed.isEmpty() && busy.isEmpty() && source.open() == 0 && target.open() == 0;
     }
@@ -90,20 +91,20 @@ final class TreeReplicator {
         }
     }
 
-    /** The target has lost a node that was copied: copies it again. */
+    /** Recopies a znode that is missing from the target. */
     void lost(String path) {
         forget(path);
         changed(path);
     }
 
-    /** Copies a node again that one of both sides has refused. */
+    /** Recopies a znode that either side rejected. */
     void retry(String path, EnsembleConnection refusing) {
         if (copied.containsKey(path)) {
             lost(path);
             return;
         }
         if (refusing == target) {
-            copied.put(path, UNKNOWN); // the target may still have it, so it is to be deleted if the source has none
+            copied.put(path, UNKNOWN); // The target may still have it, so delete it there if the source does not.
         }
         changed(path);
     }
@@ -132,7 +133,7 @@ final class TreeReplicator {
         }
     }
 
-    /** Copies the parent first: that finds its children, this node too. */
+    /** Copies the parent first, which discovers this znode among its children. */
     private void waitFor(String parent) {
         if (busy.contains(parent)) {
             again.add(parent);
@@ -194,7 +195,7 @@ final class TreeReplicator {
         done(path);
     }
 
-    /** @param acl null if it has not changed */
+    /** @param acl null if it is unchanged */
     private void write(String path, WholeNode node, @Nullable Copied was, @Nullable List<Grant> acl) {
         WholeStat stat = node.stat();
         copied.put(path, Copied.of(stat));
@@ -232,7 +233,7 @@ final class TreeReplicator {
         }
         writes++;
         target.ask(TreeCopyRequest.makeNode(path, node.data(), acl), made -> {
-            // the node exists already: from before, or from a request whose answer was lost
+            // The znode already exists, from earlier or from a request whose response was lost.
             if (made.code() == ResultCode.NODE_EXISTS) {
                 writeData(path, node);
                 writeAcl(path, acl);
@@ -253,7 +254,7 @@ final class TreeReplicator {
     }
 
     private void checkWritten(String path, ResultCode code) {
-        if (code == ResultCode.NO_NODE) { // the node or its parent has gone meanwhile
+        if (code == ResultCode.NO_NODE) { // The znode or its parent was deleted concurrently.
             lost(path);
         } else if (code != ResultCode.OK) {
             problems.add(target, path, code);
@@ -287,7 +288,7 @@ final class TreeReplicator {
         done(path);
     }
 
-    /** Removes a node and everything below it. */
+    /** Deletes a znode and its descendants. */
     private void remove(String path) {
         if (!copied.containsKey(path) || SpecialNodes.isGiven(path)) {
             return;
@@ -303,37 +304,39 @@ final class TreeReplicator {
                 deleted -> checkWritten(path, deleted.code() == ResultCode.NO_NODE ? ResultCode.OK : deleted.code()));
     }
 
-    /** Knows which nodes need a special treatment. */
+    /** Identifies the znodes that need special treatment. */
     static final class SpecialNodes {
         private static final long CONTAINER = Long.MIN_VALUE;
         private static final long TTL_KIND = 0xffL << 56;
 
         private SpecialNodes() {}
 
-        /** Whether each ensemble has this node for itself, so that it is not copied. */
+        /** Returns whether each cluster maintains this znode itself, so that it is not copied. */
         static boolean isLeftOut(String path) {
             return ZPath.isAtOrBelow(path, "/latchkey") || path.equals("/zookeeper/config");
         }
 
-        /** Whether each tree has this node from the start. */
+        /** Returns whether every tree has this znode from the start. */
         static boolean isGiven(String path) {
             return path.equals("/") || path.equals("/zookeeper") || path.equals("/zookeeper/quota");
         }
 
-        /** Whether the servers count the data of this node themselves. */
+        /** Returns whether the servers compute this znode's data themselves. */
         static boolean isCounted(String path) {
             return path.startsWith("/zookeeper/") && path.endsWith("/zookeeper_stats");
         }
 
         /**
-         * Whether the owner of a node is a session, so that the node is ephemeral. In some versions, the owner tells
-         * that the node is a container or has a time to live.
+         * Returns whether the owner is a session, which makes the znode ephemeral. In some versions, the owner instead
+         * marks a container or a TTL.
          */
         static boolean isSession(long ephemeralOwner) {
             return ephemeralOwner != 0 && ephemeralOwner != CONTAINER && (ephemeralOwner & TTL_KIND) != TTL_KIND;
         }
 
-        /** Whether the server has hidden hashes of passwords: it does so for everybody who may not change the ACL. */
+        /**
+         * Returns whether the server masked the password hashes, as it does for clients that may not change the ACL.
+         */
         static boolean isMasked(List<Grant> acl) {
             return acl.stream()
                     .anyMatch(grant ->

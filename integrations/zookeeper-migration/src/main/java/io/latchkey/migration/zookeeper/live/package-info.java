@@ -1,9 +1,9 @@
 /**
- * Copies the tree of one running ensemble to another and follows its changes, as a client of both.
+ * Copies the tree of one running cluster to another and replicates its changes, as a client of both.
  *
- * <p>One thread does all of this: {@link EnsembleConnection.TaskQueue} gives it the answers and events, one after the other. {@link
- * TreeReplicator} copies node by node, {@link LiveImport.Sweep} compares everything, {@link LiveImport} leads the operator to
- * the switch.
+ * <p>A single thread does all the work, receiving responses and events one at a time from {@link
+ * EnsembleConnection.TaskQueue}. {@link TreeReplicator} copies individual znodes, {@link LiveImport.Sweep} compares
+ * everything, and {@link LiveImport} guides the operator to the cutover.
  */
 @NullMarked
 package io.latchkey.migration.zookeeper.live;
